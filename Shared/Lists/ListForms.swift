@@ -170,9 +170,10 @@ struct ListForms: Sendable {
 
     func example(_ visit: Visit) throws -> Answer {
         let sheet = Spreadsheet(
-            name: visit.tr("Example"), heading: visit.tr("Put your own in the place of this row"), facts: [],
-            columns: door.example.map { .init($0.title, width: 22) },
-            rows: [door.example.map { $0.value.isEmpty ? .empty : .text($0.value) }])
+            name: visit.tr("Example"), heading: visit.tr("Put your own in the place of this row"),
+            table: DataTable(
+                columns: door.example.map { .init($0.title, width: 22) },
+                rows: [TableRow(door.example.map { .text($0.value) })]))
         return try file(sheet, named: "example")
     }
 

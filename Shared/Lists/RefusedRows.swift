@@ -13,15 +13,16 @@ public enum RefusedRows {
         }
         let header = tables.first?.header ?? []
         let width = min(max(header.count, rows.values.map(\.count).max() ?? 0), TableLimits.columns)
-        func filled(_ cells: [String]) -> [Spreadsheet.Cell] {
+        func filled(_ cells: [String]) -> [TableCell] {
             (0..<width).map { cells.indices.contains($0) && !cells[$0].isEmpty ? .text(cells[$0]) : .empty }
         }
+        let columns = (0..<width).map { TableColumn(header.indices.contains($0) ? header[$0] : "", width: 18) }
+        let refused = rows.keys.sorted().map { line in
+            TableRow(filled(rows[line] ?? []) + [.text(Set(why[line] ?? []).sorted().joined(separator: "; "))])
+        }
         return Spreadsheet(
-            name: visit.tr("Not loaded"), heading: visit.tr("Not loaded of %@", fileName), facts: [],
-            columns: (0..<width).map { .init(header.indices.contains($0) ? header[$0] : "", width: 18) } + [
-                .init(visit.tr("What to mend"), width: 60)
-            ],
-            rows: rows.keys.sorted().map { filled(rows[$0] ?? []) + [.text(Set(why[$0] ?? []).sorted().joined(separator: "; "))] })
+            name: visit.tr("Not loaded"), heading: visit.tr("Not loaded of %@", fileName),
+            table: DataTable(columns: columns + [TableColumn(visit.tr("What to mend"), width: 60)], rows: refused))
     }
 }
 

@@ -5,7 +5,10 @@ public import Spreadsheet
 ///
 /// Every sheet of the PDF carries the school, the title, the period, the day, its number and the signature lines of its part.
 public struct Paper: Sendable, Equatable {
-    public typealias Cell = Spreadsheet.Cell
+    public typealias Table = DataTable
+    public typealias Column = TableColumn
+    public typealias Row = TableRow
+    public typealias Cell = TableCell
 
     public let title: String
     public let school: String

@@ -25,7 +25,7 @@ struct PaperWords: Sendable {
     func date(_ day: Day) -> String { day.iso.split(separator: "-").reversed().joined(separator: ".") }
 
     func text(of cell: Paper.Cell) -> String {
-        switch cell {
+        switch cell.value {
         case .text(let words): words
         case .number(let number): String(number)
         case .day(let day): date(day)

@@ -1,3 +1,5 @@
+import Spreadsheet
+
 /// Fills the sheets of one part from top to bottom, and begins a new one when it is full.
 struct SheetFlow {
     let type: Typesetter

@@ -1,3 +1,5 @@
+import Spreadsheet
+
 /// The columns of a table that fit side by side, drawn down as many sheets as their rows take.
 struct TableBand {
     struct Row {

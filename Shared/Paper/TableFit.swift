@@ -21,7 +21,7 @@ struct TableFit {
 
     init(_ table: Paper.Table, within width: Double, largestFont: Double, _ type: Typesetter, _ words: PaperWords) {
         let rows = table.rows.map { row in
-            TableBand.Row(texts: table.columns.indices.map { $0 < row.cells.count ? words.text(of: row.cells[$0]) : "" }, kind: row.kind)
+            TableBand.Row(texts: table.columns.indices.map { words.text(of: row[$0]) }, kind: row.kind)
         }
         var (size, needs) = (0.0, [Need]())
         for candidate in Self.fontSizes where candidate <= largestFont {

@@ -1,3 +1,5 @@
+import Spreadsheet
+
 /// The titles of a table's columns, below those of their groups.
 struct TableHead {
     private struct Title {

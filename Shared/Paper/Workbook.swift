@@ -33,16 +33,7 @@ struct Workbook {
             return Spreadsheet(
                 name: names.next(sheet.table.name ?? (part.title.isEmpty ? paper.title : part.title)),
                 heading: [paper.title, part.title].filter { !$0.isEmpty }.joined(separator: ". "), facts: head + sheet.above,
-                columns: columns(of: sheet.table), rows: sheet.table.rows.map(\.cells), factsBelow: below)
-        }
-    }
-
-    private func columns(of table: Paper.Table) -> [Spreadsheet.Column] {
-        table.columns.enumerated().map { place, column in
-            let title = [column.group, column.title].compactMap(\.self).joined(separator: ": ")
-            let cells = table.rows.filter { $0.kind != .heading && place < $0.cells.count }.map { words.text(of: $0.cells[place]).count }
-            let longest = (cells + title.split(separator: " ").map(\.count)).max() ?? 0
-            return Spreadsheet.Column(title, width: Double(min(max(longest + 2, title.isEmpty ? 16 : 5), 50)))
+                table: sheet.table, factsBelow: below)
         }
     }
 }

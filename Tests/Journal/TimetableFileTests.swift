@@ -53,12 +53,11 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
     }
 
     @Test("A list of lessons is the same in Excel, under a title and with its columns in any order") func workbook() throws {
-        let sheet = Spreadsheet(
-            name: "Расписание", heading: "Расписание на 2 полугодие", facts: [],
-            columns: ["Предмет", "Класс", "День", "Урок", "Учитель"].map { .init($0, width: 12) },
-            rows: [["Алгебра", "7Б", "понедельник", "1", "Ветрова А. П."], ["Музыка", "7Б", "вторник", "2", ""]].map { row in
-                row.map { $0.isEmpty ? .empty : .text($0) }
-            })
+        let lessons = [["Алгебра", "7Б", "понедельник", "1", "Ветрова А. П."], ["Музыка", "7Б", "вторник", "2", ""]]
+        let table = DataTable(
+            columns: ["Предмет", "Класс", "День", "Урок", "Учитель"].map { TableColumn($0) },
+            rows: lessons.map { TableRow($0.map(TableCell.text)) })
+        let sheet = Spreadsheet(name: "Расписание", heading: "Расписание на 2 полугодие", table: table)
         let book = try Table(try TableFile(try sheet.xlsx(), name: "Расписание.xlsx"), as: [LessonList.kind])
         #expect(words(try LessonList.read(book)) == ["7Б * 1/1 Алгебра Ветрова А. П. 1", "7Б * 2/2 Музыка 1"])
     }

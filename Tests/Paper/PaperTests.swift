@@ -114,9 +114,60 @@ import Testing
         let made = paper([.init(blocks: [.fact("Дней", .number(17)), .table(table)], signatures: [head])])
         let page = try #require(try await PrintedText.pages(of: made.bytes(.pdf, visit)).first)
         #expect(page.contains(/=1\+1 +820,00 +4,05/) && page.contains("Дней: 17"))
-        let sheet = try #require(Workbook(paper: made, words: PaperWords(visit: visit)).sheets.first)
-        #expect(sheet.columns.map(\.title) == ["Кто", "Бюджет: Сумма", "Балл"] && sheet.rows == table.rows.map(\.cells))
-        #expect(sheet.facts.map(\.0) == ["Школа", "Период", "По состоянию на", "Дней"] && sheet.factsBelow.map(\.0) == ["Директор"])
+        let cells = try await cells(ofXLSX: made.bytes(.xlsx, visit))
+        let wanted = [
+            "A2 Школа", "A3 Период", "A4 По состоянию на", "A5 Дней", "C5 17", "A7 Кто", "B7 Бюджет: Сумма", "C7 Балл",
+            "A8 =1+1", "B8 820", "C8 4.05", "A10 Директор",
+        ]
+        #expect(wanted.filter { cell in !cells.contains { $0.hasPrefix(cell + "|") } } == [], "\(cells)")
+    }
+
+    @Test("In the XLSX every cell of a table has borders, «н/а» is aligned as marks are, and totals are bold")
+    func bordersAndAlignment() async throws {
+        let table = DataTable(
+            columns: [.init("Ученик"), .init("Алгебра", .mark), .init("Пропуски", .figure)],
+            rows: [
+                TableRow([.text("Агеев"), .number(5), TableCell.number(2).onPage(address: "/missed", text: "два")]),
+                TableRow([.text("Белова"), .text("н/а")]), TableRow([.text("Всего"), .empty, .number(2)], .total),
+            ])
+        let cells = try await cells(ofXLSX: Spreadsheet(name: "7Б", heading: "Ведомость", table: table).xlsx())
+        let wanted = [
+            "A1 Ведомость|bold",
+            "A3 Ученик|left framed bold", "B3 Алгебра|center framed bold", "C3 Пропуски|right framed bold",
+            "A4 Агеев|left framed", "B4 5|center framed", "C4 2|right framed",
+            "A5 Белова|left framed", "B5 н/а|center framed", "C5 |right framed",
+            "A6 Всего|left framed bold", "B6 |center framed bold", "C6 2|right framed bold",
+        ]
+        #expect(cells == wanted)
+    }
+
+    @Test("A form's cells stand in their places, and its table has borders") func form() async throws {
+        let placed: [Spreadsheet.Cell] = [
+            .init("A1", .text("Школа")), .init("A3", .text("Блюдо")), .init("B4", .number(71.09, decimals: 2)),
+        ]
+        let form = Spreadsheet(name: "1", cells: placed, widths: [12, 8], tableFrom: "A3")
+        let cells = try await cells(ofXLSX: form.xlsx())
+        #expect(cells == ["A1 Школа|", "A3 Блюдо|framed", "B3 |framed", "A4 |framed", "B4 71.09|framed"])
+    }
+
+    /// Returns place, value and look of each cell that has a value or borders, as an independent reader finds them.
+    private func cells(ofXLSX bytes: Data) async throws -> [String] {
+        let reader = """
+            import sys, openpyxl
+            for row in openpyxl.load_workbook(sys.argv[1]).active.iter_rows():
+                for cell in row:
+                    sides = [cell.border.left, cell.border.right, cell.border.top, cell.border.bottom]
+                    framed = all(side and side.style for side in sides)
+                    look = [cell.alignment.horizontal, framed and 'framed', cell.font.b and 'bold']
+                    if cell.value is not None or framed:
+                        value = '' if cell.value is None else cell.value
+                        print(f"{cell.coordinate} {value}|{' '.join(filter(None, look))}")
+            """
+        let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).xlsx")
+        try bytes.write(to: file)
+        defer { try? FileManager.default.removeItem(at: file) }
+        let said = try await ChildProcess.run(try TestServers.python, ["-X", "utf8", "-c", reader, file.path])
+        return said.split(separator: "\n").map(String.init)
     }
 
     @Test("Its texts are translated")

@@ -44,7 +44,8 @@ struct Disguise {
             steps.append("XLSX")
             let book = Spreadsheet(
                 name: "Список", heading: "Список обучающихся", facts: [("на дату", .text("1 сентября"))],
-                columns: header.map { Spreadsheet.Column($0, width: 12) }, rows: rows.map { $0.map { $0.isEmpty ? .empty : .text($0) } })
+                table: DataTable(
+                    columns: header.map { TableColumn($0) }, rows: rows.map { TableRow($0.map(TableCell.text)) }))
             return try TableFile(try book.xlsx(), name: "list.xlsx")
         }
         var lines = [header] + rows

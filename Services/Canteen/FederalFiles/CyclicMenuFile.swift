@@ -27,15 +27,15 @@ struct CyclicMenuFile: Sendable {
 
         static func + (one: Sums, other: Sums) -> Sums { Sums(values: zip(one.values, other.values).map(+)) }
 
-        func cells(_ row: Int, of count: Double = 1) -> [FormSheet.Cell] {
+        func cells(_ row: Int, of count: Double = 1) -> [Spreadsheet.Cell] {
             zip(Self.columns, values).map { column, value in
-                FormSheet.Cell("\(column)\(row)", .number(value / count, decimals: column == "F" ? 0 : 2))
+                Spreadsheet.Cell("\(column)\(row)", .number(value / count, decimals: column == "F" ? 0 : 2))
             }
         }
     }
 
-    var sheet: FormSheet {
-        typealias Cell = FormSheet.Cell
+    var sheet: Spreadsheet {
+        typealias Cell = Spreadsheet.Cell
         var cells = head
         var row = 6
         var all = Sums()
@@ -75,11 +75,13 @@ struct CyclicMenuFile: Sendable {
         }
         cells.append(Cell("C\(row)", .text("Среднее значение за период:"), through: "E\(row)"))
         cells += all.cells(row, of: Double(days.count))
-        return FormSheet(name: "1", cells: cells, widths: [4.7, 5.3, 9.1, 11.6, 52.6, 9.3, 10, 7.6, 6.9, 8.1, 10, 9.1])
+        return Spreadsheet(
+            name: "1", cells: cells, widths: [4.7, 5.3, 9.1, 11.6, 52.6, 9.3, 10, 7.6, 6.9, 8.1, 10, 9.1],
+            tableFrom: "A5")
     }
 
-    private var head: [FormSheet.Cell] {
-        typealias Cell = FormSheet.Cell
+    private var head: [Spreadsheet.Cell] {
+        typealias Cell = Spreadsheet.Cell
         var cells = [
             Cell("A1", .text("Школа")), Cell("C1", .text(school), through: "E1"), Cell("F1", .text("Утвердил:")),
             Cell("G1", .text("должность")),

@@ -25,8 +25,8 @@ struct DailyMenuFile: Sendable {
         }
     }
 
-    var sheet: FormSheet {
-        typealias Cell = FormSheet.Cell
+    var sheet: Spreadsheet {
+        typealias Cell = Spreadsheet.Cell
         var cells: [Cell] = [
             Cell("A1", .text("Школа")), Cell("B1", .text(school), through: "D1"), Cell("E1", .text("Отд./корп")), Cell("I1", .text("День")),
             Cell("J1", .day(day)),
@@ -55,6 +55,8 @@ struct DailyMenuFile: Sendable {
             // An empty row ends each block.
             row += 1
         }
-        return FormSheet(name: "1", cells: cells, widths: [12.14, 11.57, 8, 41.57, 10.14, 10, 13.43, 7.71, 7.86, 10.43])
+        return Spreadsheet(
+            name: "1", cells: cells, widths: [12.14, 11.57, 8, 41.57, 10.14, 10, 13.43, 7.71, 7.86, 10.43],
+            tableFrom: "A3")
     }
 }

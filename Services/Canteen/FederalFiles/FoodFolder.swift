@@ -24,7 +24,7 @@ enum FoodFolder {
 
     static func path(_ name: String, of school: UUID) -> String { Routes.address("/canteen/food/{school}/{file}", school, name) }
 
-    private static func sheet(_ name: String, of school: SchoolRecord, in tx: borrowing Transaction) throws -> FormSheet? {
+    private static func sheet(_ name: String, of school: SchoolRecord, in tx: borrowing Transaction) throws -> Spreadsheet? {
         if let found = name.wholeMatch(of: /(\d{4}-\d\d-\d\d)(-sm|-ss)?\.xlsx/), let day = Day(String(found.output.1)) {
             guard try !MealCalendar.of(school.id, on: day, in: tx).isDayOff(day) else { return nil }
             let group = FoodGroup(rawValue: found.output.2.map(String.init) ?? "") ?? .main

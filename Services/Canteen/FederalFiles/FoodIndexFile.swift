@@ -65,8 +65,8 @@ struct FoodIndexFile: Sendable {
         (28, "20 % и менее"), (29, "30 %"), (30, "40 %"), (31, "50 % и более"), (32, "Не ведется"),
     ]
 
-    var sheet: FormSheet {
-        typealias Cell = FormSheet.Cell
+    var sheet: Spreadsheet {
+        typealias Cell = Spreadsheet.Cell
         var cells = [
             Cell("A1", .text("Школа")), Cell("B1", .text(school), through: "C1"), Cell("A2", .text("Перечень ресурсов раздела Питание")),
             Cell("A3", .text("№")), Cell("B3", .text("Наименование")), Cell("C3", .text("Адрес на сайте школы")),
@@ -84,6 +84,6 @@ struct FoodIndexFile: Sendable {
             if index["waste"] == "\(row)" { cells.append(Cell("C\(row)", .text("+"))) }
         }
         cells.append(Cell("D28", .text("Отметить \"+\" наиболее подходящий ответ")))
-        return FormSheet(name: "1", cells: cells, widths: [6.6, 26.1, 56, 45])
+        return Spreadsheet(name: "1", cells: cells, widths: [6.6, 26.1, 56, 45], tableFrom: "A3")
     }
 }

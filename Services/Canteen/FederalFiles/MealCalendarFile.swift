@@ -21,8 +21,8 @@ struct MealCalendarFile: Sendable {
         return (number < 26 ? "" : String(letters[number / 26 - 1])) + String(letters[number % 26])
     }
 
-    var sheet: FormSheet {
-        typealias Cell = FormSheet.Cell
+    var sheet: Spreadsheet {
+        typealias Cell = Spreadsheet.Cell
         var cells = [
             Cell("A1", .text("Школа")), Cell("B1", .text(school), through: "J1"), Cell("L1", .text("Календарь питания")),
             Cell("AC1", .text("Год")), Cell("AD1", .number(Double(year), decimals: 0), through: "AE1"), Cell("A3", .text("Месяц")),
@@ -38,6 +38,6 @@ struct MealCalendarFile: Sendable {
                 cells.append(Cell("\(Self.column(number))\(row + 4)", .number(Double(place), decimals: 0)))
             }
         }
-        return FormSheet(name: "1", cells: cells, widths: [12] + Array(repeating: 4, count: 31))
+        return Spreadsheet(name: "1", cells: cells, widths: [12] + Array(repeating: 4, count: 31), tableFrom: "A3")
     }
 }

@@ -13,22 +13,22 @@ enum RegisterSheet {
             let register = try CertificateRegister.of(visit, in: tx)
             return (register, try register.children(where: "a.number is not null", in: tx))
         }
+        let columns: [TableColumn] = [
+            .init(visit.tr("Full name of the child"), width: 36), .init(visit.tr("Date of birth"), width: 15),
+            .init(visit.tr("School"), width: 32), .init(visit.tr("Certificate number"), width: 19),
+            .init(visit.tr("Activated"), width: 13), .init(visit.tr("Valid until"), width: 15),
+        ]
+        let rows = children.map { child in
+            TableRow([
+                .text(child.name.full), child.born.map { .day($0) } ?? .empty, .text(register.schoolName(of: child)),
+                .text(child.number ?? ""), .text(child.state == .active ? visit.tr("yes") : visit.tr("no")),
+                child.lastDay.map { .day($0) } ?? .empty,
+            ])
+        }
+        let title = visit.tr("Register of certificates")
         let sheet = Spreadsheet(
-            name: visit.tr("Register of certificates"), heading: "\(visit.tr("Register of certificates")): \(register.name)",
-            facts: [(visit.tr("As of"), .day(visit.today))],
-            columns: [
-                .init(visit.tr("Full name of the child"), width: 36), .init(visit.tr("Date of birth"), width: 15),
-                .init(visit.tr("School"), width: 32),
-                .init(visit.tr("Certificate number"), width: 19), .init(visit.tr("Activated"), width: 13),
-                .init(visit.tr("Valid until"), width: 15),
-            ],
-            rows: children.map { child in
-                [
-                    .text(child.name.full), child.born.map { .day($0) } ?? .empty, .text(register.schoolName(of: child)),
-                    .text(child.number ?? ""),
-                    .text(child.state == .active ? visit.tr("yes") : visit.tr("no")), child.lastDay.map { .day($0) } ?? .empty,
-                ]
-            })
+            name: title, heading: "\(title): \(register.name)", facts: [(visit.tr("As of"), .day(visit.today))],
+            table: DataTable(columns: columns, rows: rows))
         return .bytes(try sheet.xlsx(), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"certificates-\(visit.today.iso).xlsx\"")
     }

@@ -38,8 +38,10 @@ enum ExampleList {
                 ]
             }
         return Spreadsheet(
-            name: visit.tr("Example"), heading: visit.tr("Put your own people in the place of this row"), facts: [],
-            columns: columns.map { .init($0.title, width: 22) }, rows: [columns.map { $0.example.isEmpty ? .empty : .text($0.example) }])
+            name: visit.tr("Example"), heading: visit.tr("Put your own people in the place of this row"),
+            table: DataTable(
+                columns: columns.map { .init($0.title, width: 22) },
+                rows: [TableRow(columns.map { .text($0.example) })]))
     }
 }
 

@@ -35,7 +35,7 @@ extension Paper {
     }
 
     private static func text(of cell: Cell) -> String {
-        switch cell {
+        switch cell.value {
         case .text(let text): text
         case .money(let sum): "\(sum.kopecks)"
         case .day(let day): day.iso

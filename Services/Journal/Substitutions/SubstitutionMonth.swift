@@ -62,30 +62,33 @@ struct SubstitutionMonth: Sendable {
     /// For whoever pays the hours.
     static func sheet(_ visit: Visit, _ database: Database) async throws -> Answer {
         let month = try await database.read { try SubstitutionMonth(visit, in: $0) }
-        let facts: [(String, Spreadsheet.Cell)] = [
+        let facts: [(String, TableCell)] = [
             (visit.tr("Month"), .text(visit.format.month(month.first, thisYear: 0))), (visit.tr("As of"), .day(visit.today)),
         ]
-        func column(_ title: String) -> Spreadsheet.Column { .init(visit.tr(title), width: 14) }
-        let heading = visit.tr("Hours of substitution")
-        let given = Spreadsheet(
-            name: visit.tr("Taught for others"), heading: heading, facts: facts,
-            columns: [.init(visit.tr("Teacher"), width: 30), column("Substitutions"), column("Groups together"), column("Hours")],
+        func column(_ title: String) -> TableColumn { .init(visit.tr(title), .figure, width: 14) }
+        let teacher = TableColumn(visit.tr("Teacher"), width: 30)
+        let given = DataTable(
+            columns: [teacher, column("Substitutions"), column("Groups together"), column("Hours")],
             rows: month.given.map { name, hours in
-                [.text(name), .number(hours.substituted), .number(hours.together), .number(hours.all)]
+                TableRow([.text(name), .number(hours.substituted), .number(hours.together), .number(hours.all)])
             })
-        let missed = Spreadsheet(
-            name: visit.tr("Did not come"), heading: heading, facts: facts,
+        let missed = DataTable(
             columns: [
-                .init(visit.tr("Teacher"), width: 30), column("Lessons"), column("Substitutions"), column("Groups together"),
-                column("cancelled"), column("Plan behind by"),
+                teacher, column("Lessons"), column("Substitutions"), column("Groups together"), column("cancelled"),
+                column("Plan behind by"),
             ],
             rows: month.missed.map { name, hours in
-                [
-                    .text(name), .number(hours.all), .number(hours.substituted + hours.otherSubject), .number(hours.together),
-                    .number(hours.cancelled), .number(hours.short),
-                ]
+                TableRow([
+                    .text(name), .number(hours.all), .number(hours.substituted + hours.otherSubject),
+                    .number(hours.together), .number(hours.cancelled), .number(hours.short),
+                ])
             })
-        return .bytes(try Spreadsheet.xlsx([given, missed]), type: Spreadsheet.type)
+        let heading = visit.tr("Hours of substitution")
+        let sheets = [
+            Spreadsheet(name: visit.tr("Taught for others"), heading: heading, facts: facts, table: given),
+            Spreadsheet(name: visit.tr("Did not come"), heading: heading, facts: facts, table: missed),
+        ]
+        return .bytes(try Spreadsheet.xlsx(sheets), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"substitutions-\(month.first.iso.prefix(7)).xlsx\"")
     }
 }

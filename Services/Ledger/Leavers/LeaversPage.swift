@@ -103,11 +103,11 @@ extension LeaversPage {
             let schools = try tx.deskSchools(of: visit.viewer)
             return try (Leaver.all(of: schools, in: tx), LeaverTotals(of: schools, in: tx))
         }
-        let rows = leavers.map { one -> [Spreadsheet.Cell] in
-            [
+        let rows = leavers.map { one in
+            TableRow([
                 .text(one.number), .text(one.pupilCode), .text(one.lastClass?.text ?? ""), one.lastDay.map { .day($0) } ?? .empty,
                 .money(one.balance), .money(one.owed), one.isAsked ? .text(visit.tr("asked for")) : .empty,
-            ]
+            ])
         }
         let table = Spreadsheet(
             name: visit.tr("Pupils who have left"), heading: visit.tr("Money of pupils who have left"),
@@ -115,11 +115,14 @@ extension LeaversPage {
                 (visit.tr("Day"), .day(visit.today)), (visit.tr("To be paid back, ₽"), .money(totals.money)),
                 (visit.tr("Debts, ₽"), .money(totals.debt)),
             ],
-            columns: [
-                .init(visit.tr("Account"), width: 14), .init(visit.tr("pupil code"), width: 14), .init(visit.tr("Last class"), width: 12),
-                .init(visit.tr("Last day at school"), width: 14), .init(visit.tr("Balance, ₽"), width: 12),
-                .init(visit.tr("Owed by contracts, ₽"), width: 14), .init(visit.tr("The family's request"), width: 20),
-            ], rows: rows)
+            table: DataTable(
+                columns: [
+                    .init(visit.tr("Account"), width: 14), .init(visit.tr("pupil code"), width: 14),
+                    .init(visit.tr("Last class"), width: 12), .init(visit.tr("Last day at school"), width: 14),
+                    .init(visit.tr("Balance, ₽"), .figure, width: 12),
+                    .init(visit.tr("Owed by contracts, ₽"), .figure, width: 14),
+                    .init(visit.tr("The family's request"), width: 20),
+                ], rows: rows))
         return .download(try table.xlsx(), name: "leavers-\(visit.today.iso).xlsx", type: Spreadsheet.type)
     }
 }

@@ -126,25 +126,27 @@ extension SettlementPage {
     /// The same as a file for an office program.
     static func sheet(_ visit: Visit, _ database: Database) async throws -> Answer {
         let page = try await SettlementPage(for: visit, database)
-        func rows(_ title: String, _ lines: [Line]) -> [[Spreadsheet.Cell]] {
-            lines.map { [.text(title), .text($0.title), .number($0.count), .money($0.amount)] }
+        func rows(_ title: String, _ lines: [Line]) -> [TableRow] {
+            lines.map { TableRow([.text(title), .text($0.title), .number($0.count), .money($0.amount)]) }
         }
-        func unlessZero(_ title: String, _ sum: Money) -> [[Spreadsheet.Cell]] {
-            sum == .zero ? [] : [[.text(title), .empty, .empty, .money(sum)]]
+        func unlessZero(_ title: String, _ sum: Money) -> [TableRow] {
+            sum == .zero ? [] : [TableRow([.text(title), .empty, .empty, .money(sum)])]
         }
+        var all = rows(visit.tr("Came"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
+        all += rows(visit.tr("Went back"), page.went)
+        all += unlessZero(visit.tr("With pupils who changed the school"), page.moved)
+        all += unlessZero(visit.tr("Meals booked in another month than their own"), page.ofOtherMonths)
         let table = Spreadsheet(
             name: visit.tr("Settlement"), heading: "\(visit.tr("Settlement")) \(page.month). \(page.schoolName)",
             facts: [
                 (visit.tr("Owed to the payers before"), .money(page.opening)), (visit.tr("Owed to the payers after"), .money(page.closing)),
                 (visit.tr("Due to the supplier"), .money(page.dueToSupplier)),
             ] + page.providers.map { (visit.tr("Due to %@", $0.name), .money($0.amount)) },
-            columns: [
-                .init(visit.tr("Part"), width: 26), .init(visit.tr("What"), width: 44), .init(visit.tr("Movements"), width: 12),
-                .init(visit.tr("Sum, ₽"), width: 16),
-            ],
-            rows: rows(visit.tr("Came"), page.came) + rows(visit.tr("For the supplier"), page.supplied) + rows(visit.tr("Went back"), page.went)
-                + unlessZero(visit.tr("With pupils who changed the school"), page.moved)
-                + unlessZero(visit.tr("Meals booked in another month than their own"), page.ofOtherMonths),
+            table: DataTable(
+                columns: [
+                    .init(visit.tr("Part"), width: 26), .init(visit.tr("What"), width: 44),
+                    .init(visit.tr("Movements"), .figure, width: 12), .init(visit.tr("Sum, ₽"), .figure, width: 16),
+                ], rows: all),
             factsBelow: [
                 (visit.tr("Paid to the supplier"), .money(page.paidToSupplier)),
                 (visit.tr("Owed to the supplier at the month's end"), .money(page.owedToSupplier)),

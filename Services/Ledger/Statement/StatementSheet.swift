@@ -17,12 +17,12 @@ enum StatementSheet {
 
     static func table(_ read: StatementPage.Reading, _ visit: Visit) -> Spreadsheet {
         let rows = StatementRows(read, visit, hasPlaceApart: true).days().reversed().flatMap { day in
-            day.rows.reversed().map { row -> [Spreadsheet.Cell] in
-                [
+            day.rows.reversed().map { row -> TableRow in
+                TableRow([
                     .day(day.day), .text(row.shownTime), .text(row.what), .text(row.place ?? ""),
                     .text(([row.how] + row.notes).filter { !$0.isEmpty }.joined(separator: "; ")),
                     row.isRefused ? .text(visit.tr("refused")) : .money(row.amount), .money(row.balance),
-                ]
+                ])
             }
         }
         return Spreadsheet(
@@ -31,11 +31,12 @@ enum StatementSheet {
                 (visit.tr("From"), .day(read.filter.first)), (visit.tr("To"), .day(read.filter.last)),
                 (visit.tr("Balance before"), .money(read.statement.opening)), (visit.tr("Balance after"), .money(read.statement.closing)),
             ] + (visit.shown(read.filter).map { [(visit.tr("Shown only"), .text($0))] } ?? []),
-            columns: [
-                .init(visit.tr("Day"), width: 11), .init(visit.tr("Time"), width: 7), .init(visit.tr("What"), width: 40),
-                .init(visit.tr("Where"), width: 24), .init(visit.tr("How and by whom"), width: 40), .init(visit.tr("Sum, ₽"), width: 12),
-                .init(visit.tr("Balance, ₽"), width: 12),
-            ],
-            rows: rows)
+            table: DataTable(
+                columns: [
+                    .init(visit.tr("Day"), width: 11), .init(visit.tr("Time"), width: 7),
+                    .init(visit.tr("What"), width: 40), .init(visit.tr("Where"), width: 24),
+                    .init(visit.tr("How and by whom"), width: 40), .init(visit.tr("Sum, ₽"), .figure, width: 12),
+                    .init(visit.tr("Balance, ₽"), .figure, width: 12),
+                ], rows: rows))
     }
 }

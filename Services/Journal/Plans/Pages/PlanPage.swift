@@ -119,15 +119,20 @@ extension PlanPage {
         let read = try await database.read { try Reading(visit, in: $0) }
         guard let course = read.planned.course else { throw Problem.notFound }
         // The reader of plans knows these titles.
-        let titles = [("№", 5.0), ("Раздел", 24), ("Тема", 56), ("Вид работы", 22), ("Домашнее задание", 32), ("Минут", 8), ("Дата", 12)]
+        let columns: [TableColumn] = [
+            .init("№", .figure, width: 5), .init("Раздел", width: 24), .init("Тема", width: 56),
+            .init("Вид работы", width: 22), .init("Домашнее задание", width: 32), .init("Минут", .figure, width: 8),
+            .init("Дата", width: 12),
+        ]
+        let rows = read.lines.enumerated().map { index, line -> TableRow in
+            let texts: [TableCell] = [line.section, line.topic, line.work, line.homework].map { .text($0 ?? "") }
+            let minutes: TableCell = line.minutes.map { .number($0) } ?? .empty
+            let day: TableCell = course.lesson(of: index + 1).map { .day($0.day) } ?? .empty
+            return TableRow([.number(index + 1)] + texts + [minutes, day])
+        }
         let table = Spreadsheet(
-            name: visit.tr("Lesson plan"), heading: "\(visit.tr("Lesson plan")): \(read.planned.title)", facts: [],
-            columns: titles.map { Spreadsheet.Column($0, width: $1) },
-            rows: read.lines.enumerated().map { index, line -> [Spreadsheet.Cell] in
-                let texts: [Spreadsheet.Cell] = [line.section, line.topic, line.work, line.homework].map { $0.map { .text($0) } ?? .empty }
-                let day: Spreadsheet.Cell = course.lesson(of: index + 1).map { .day($0.day) } ?? .empty
-                return [.number(index + 1)] + texts + [line.minutes.map { .number($0) } ?? .empty, day]
-            })
+            name: visit.tr("Lesson plan"), heading: "\(visit.tr("Lesson plan")): \(read.planned.title)",
+            table: DataTable(columns: columns, rows: rows))
         return .download(try table.xlsx(), name: "\(visit.tr("Lesson plan")) \(read.planned.title).xlsx", type: Spreadsheet.type)
     }
 }

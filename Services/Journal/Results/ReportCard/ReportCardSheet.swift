@@ -17,7 +17,7 @@ enum ReportCardSheet {
             .with(.contentDisposition, "attachment; filename=\"report-card-\(card.period.key).xlsx\"")
     }
 
-    private static func facts(_ card: ReportCard, _ visit: Visit) -> [(String, Spreadsheet.Cell)] {
+    private static func facts(_ card: ReportCard, _ visit: Visit) -> [(String, TableCell)] {
         [
             (visit.tr("Pupil"), .text(card.child.name?.full ?? card.child.pupilCode)),
             (visit.tr("Class"), .text(card.className?.description ?? "")), (visit.tr("Period"), .text(card.period.title(visit))),
@@ -26,33 +26,35 @@ enum ReportCardSheet {
     }
 
     static func subjects(_ card: ReportCard, _ visit: Visit) -> Spreadsheet {
-        Spreadsheet(
-            name: visit.tr("Report card"), heading: visit.tr("Report card"), facts: facts(card, visit),
+        let table = DataTable(
             columns: [
-                .init(visit.tr("Subject"), width: 28), .init(visit.tr("Average"), width: 10), .init(card.period.title(visit), width: 14),
-                .init(visit.tr("Marks"), width: 60),
+                .init(visit.tr("Subject"), width: 28), .init(visit.tr("Average"), .mark, width: 10),
+                .init(card.period.title(visit), .mark, width: 14), .init(visit.tr("Marks"), width: 60),
             ],
             rows: card.subjects.map { subject in
-                [
+                TableRow([
                     .text(subject.name), .average(subject.average.hundredths), .mark(subject.result?.value),
                     .text(subject.marks.map(\.value).joined(separator: " ")),
-                ]
+                ])
             })
+        let title = visit.tr("Report card")
+        return Spreadsheet(name: title, heading: title, facts: facts(card, visit), table: table)
     }
 
     static func marks(_ card: ReportCard, _ visit: Visit) -> Spreadsheet {
-        Spreadsheet(
-            name: visit.tr("Marks"), heading: visit.tr("Marks with their works"), facts: facts(card, visit),
+        let table = DataTable(
             columns: [
-                .init(visit.tr("Subject"), width: 28), .init(visit.tr("Day"), width: 11), .init(visit.tr("Mark"), width: 8),
-                .init(visit.tr("Weight"), width: 8), .init(visit.tr("What the marks are for"), width: 44),
-                .init(visit.tr("Comment"), width: 40),
+                .init(visit.tr("Subject"), width: 28), .init(visit.tr("Day"), width: 11),
+                .init(visit.tr("Mark"), .mark, width: 8), .init(visit.tr("Weight"), .figure, width: 8),
+                .init(visit.tr("What the marks are for"), width: 44), .init(visit.tr("Comment"), width: 40),
                 .init(visit.tr("Teacher"), width: 20),
             ],
-            rows: card.subjects.flatMap(\.marks).map { line($0, visit) })
+            rows: card.subjects.flatMap(\.marks).map { TableRow(line($0, visit)) })
+        let heading = visit.tr("Marks with their works")
+        return Spreadsheet(name: visit.tr("Marks"), heading: heading, facts: facts(card, visit), table: table)
     }
 
-    private static func line(_ mark: WorkMark, _ visit: Visit) -> [Spreadsheet.Cell] {
+    private static func line(_ mark: WorkMark, _ visit: Visit) -> [TableCell] {
         let words = [mark.isFromElsewhere ? visit.tr("another school") : nil, mark.comment].compactMap(\.self)
         return [
             .text(mark.subject), .day(mark.day), .mark(mark.value),

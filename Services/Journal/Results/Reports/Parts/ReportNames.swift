@@ -48,7 +48,7 @@ struct ReportNames: Sendable {
     }
 
     func text(of cell: ReportCell, _ visit: Visit) -> String {
-        switch value(of: cell) {
+        switch value(of: cell).value {
         case .text(let words): words
         case .number(let number): "\(number)"
         case .hundredths(let hundredths): (hundredths < 0 ? "−" : "") + Average.text(hundredths: abs(hundredths), visit.language)

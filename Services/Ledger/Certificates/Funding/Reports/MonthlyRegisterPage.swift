@@ -170,11 +170,11 @@ extension MonthlyRegisterPage {
     static func sheet(_ reader: Reader, for visit: Visit, _ database: Database) async throws -> Answer {
         let read = try await database.read { try Reading(reader, visit, in: $0) }
         let title = visit.tr("Register of contracts")
-        let rows = read.lines.map { line -> [Spreadsheet.Cell] in
-            [
+        let rows = read.lines.map { line in
+            TableRow([
                 .text(read.names[line.registerID] ?? ""), .text(line.contractID.text), .day(line.from), .text(line.programme),
                 .text(line.certificate), .number(line.delivered), .money(line.sum), .money(line.advance), .money(line.due),
-            ]
+            ])
         }
         let table = Spreadsheet(
             name: title, heading: "\(title) \(read.month.iso). \(read.names[read.organisation] ?? "")",
@@ -185,13 +185,15 @@ extension MonthlyRegisterPage {
                 (visit.tr("Advance, ₽"), .money(read.lines.map(\.advance).total)),
                 (visit.tr("Left to pay, ₽"), .money(read.lines.map(\.due).total)),
             ],
-            columns: [
-                .init(visit.tr("Payer"), width: 30), .init(visit.tr("Contract"), width: 38),
-                .init(visit.tr("First day of study"), width: 13),
-                .init(visit.tr("Programme"), width: 34), .init(visit.tr("Certificate no."), width: 14),
-                .init(visit.tr("Share delivered, per cent"), width: 12), .init(visit.tr("Sum, ₽"), width: 13),
-                .init(visit.tr("Advance, ₽"), width: 13), .init(visit.tr("Left to pay, ₽"), width: 13),
-            ], rows: rows)
+            table: DataTable(
+                columns: [
+                    .init(visit.tr("Payer"), width: 30), .init(visit.tr("Contract"), width: 38),
+                    .init(visit.tr("First day of study"), width: 13), .init(visit.tr("Programme"), width: 34),
+                    .init(visit.tr("Certificate no."), width: 14),
+                    .init(visit.tr("Share delivered, per cent"), .figure, width: 12),
+                    .init(visit.tr("Sum, ₽"), .figure, width: 13), .init(visit.tr("Advance, ₽"), .figure, width: 13),
+                    .init(visit.tr("Left to pay, ₽"), .figure, width: 13),
+                ], rows: rows))
         return .bytes(try table.xlsx(), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"certificate-register-\(read.month.iso).xlsx\"")
     }
