@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// The list behind a figure of ``KeepingReport``. Each line leads to where it is mended.
@@ -85,11 +86,11 @@ struct KeepingList: Sendable, Equatable {
 
     /// A table whose second column names the teachers, unless it is about one.
     private static func table(
-        _ columns: [ReportColumn], _ rows: [(teachers: Set<UUID>, cells: [ReportCell])], _ scope: ReportScope, _ visit: Visit
+        _ columns: [TableColumn], _ rows: [(teachers: Set<UUID>, cells: [ReportCell])], _ scope: ReportScope, _ visit: Visit
     ) -> ReportTable {
         guard scope.filter.teacher == nil else { return ReportTable(columns: columns, rows: rows.map { ReportRow($0.cells) }) }
         return ReportTable(
-            columns: [columns[0], ReportColumn(visit.tr("Teacher"))] + columns.dropFirst(),
+            columns: [columns[0], TableColumn(visit.tr("Teacher"))] + columns.dropFirst(),
             rows: rows.map { ReportRow([$0.cells[0], .staff($0.teachers.sorted())] + $0.cells.dropFirst()) })
     }
 
@@ -100,10 +101,10 @@ struct KeepingList: Sendable, Equatable {
     }
 
     private func lessons(_ lessons: [KeptLesson], _ keeping: JournalKeeping, _ scope: ReportScope, _ visit: Visit) -> ReportTable {
-        let late = kind == .late ? [ReportColumn(visit.tr("Topic written"), .figure), ReportColumn(visit.tr("Marks given"), .figure)] : []
+        let late = kind == .late ? [TableColumn(visit.tr("Topic written"), .figure), TableColumn(visit.tr("Marks given"), .figure)] : []
         let columns =
-            [ReportColumn(visit.tr("Gradebook")), ReportColumn(visit.tr("Date"), .figure), ReportColumn(visit.tr("Lesson"), .figure)] + late
-            + [ReportColumn(visit.tr("Note"))]
+            [TableColumn(visit.tr("Gradebook")), TableColumn(visit.tr("Date"), .figure), TableColumn(visit.tr("Lesson"), .figure)] + late
+            + [TableColumn(visit.tr("Note"))]
         let rows = lessons.map { lesson -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let isOwn = scope.level != .own || scope.isHead || keeping.isOwn(lesson, of: visit.viewer.personID)
             let isTakenOver = lesson.slot.change.map { Set($0.was?.teachers ?? $0.now.teachers) != Set($0.now.teachers) } ?? false
@@ -122,9 +123,9 @@ struct KeepingList: Sendable, Equatable {
         -> ReportTable
     {
         let columns = [
-            ReportColumn(visit.tr("Gradebook")), ReportColumn(visit.tr("Not set"), .figure),
-            ReportColumn(visit.tr("Pupils in all"), .figure),
-            ReportColumn(visit.tr("Note")),
+            TableColumn(visit.tr("Gradebook")), TableColumn(visit.tr("Not set"), .figure),
+            TableColumn(visit.tr("Pupils in all"), .figure),
+            TableColumn(visit.tr("Note")),
         ]
         let rows = account.gradebooks.map(\.book).filter { $0.missing > 0 }.map { book -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let name = ReportCell.text(book.title).opening(opens(book, keeping, scope) ? keeping.gradebooks.results(of: book) : nil)
@@ -143,8 +144,8 @@ struct KeepingList: Sendable, Equatable {
             (one.gradebook.classes[0].name, one.gradebook.subject, one.gradebook.part?.title ?? "", places[one.pupil] ?? 0)
         }
         let columns = [
-            ReportColumn(visit.tr("Gradebook")), ReportColumn(visit.tr("Pupil")), ReportColumn(visit.tr("Marks so far"), .figure),
-            ReportColumn(visit.tr("Note")),
+            TableColumn(visit.tr("Gradebook")), TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Marks so far"), .figure),
+            TableColumn(visit.tr("Note")),
         ]
         let rows = account.fewMarks.sorted { order($0) < order($1) }.map { one -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let book = one.gradebook
@@ -173,7 +174,7 @@ struct KeepingList: Sendable, Equatable {
                 isOpen ? keeping.gradebooks.results(of: book) : nil)
             return (book.teachers, [name] + counts + [missing])
         }
-        return table([ReportColumn(visit.tr("Gradebook"))] + titles.map { ReportColumn($0, .figure) }, rows, scope, visit)
+        return table([TableColumn(visit.tr("Gradebook"))] + titles.map { TableColumn($0, .figure) }, rows, scope, visit)
     }
 }
 

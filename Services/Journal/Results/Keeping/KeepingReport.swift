@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Контроль ведения журнала»: teacher by teacher, or the gradebooks of one.
@@ -104,9 +105,9 @@ enum KeepingReport: SchoolReport {
             rows.append(ReportRow([.text(visit.tr("Without a teacher"))] + cells(keeping.nobody, isOfNobody: true, scope)))
         }
         rows.append(ReportRow([.text(visit.tr("In all"))] + cells(keeping.whole, scope), isTotal: true))
-        let columns = KeepingList.Kind.allCases.map { ReportColumn($0.title(visit), .figure) }
+        let columns = KeepingList.Kind.allCases.map { TableColumn($0.title(visit), .figure) }
         return ReportTable(
-            columns: [ReportColumn(visit.tr("Teacher"))] + columns + [ReportColumn(visit.tr("Reminded"), .figure)], rows: rows)
+            columns: [TableColumn(visit.tr("Teacher"))] + columns + [TableColumn(visit.tr("Reminded"), .figure)], rows: rows)
     }
 
     /// One for each kind of list; what is due stands out.

@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Посещаемость»: missed days and lessons by class, pupil and month (AB-3, AB-4, AB-6), and a picture of the weeks.
@@ -73,7 +74,7 @@ struct AttendanceReport: SchoolReport {
         let rows = scope.rowsByClass(Self.self, visit) { classes, filter in
             cells(classes.compactMap { tallies[$0] }.reduce(AttendanceTally(), +), filter)
         }
-        return ReportTable(columns: [ReportColumn(visit.tr("Class"))] + columns, rows: rows)
+        return ReportTable(columns: [TableColumn(visit.tr("Class"))] + columns, rows: rows)
     }
 
     private func byPupil(_ one: ReportClass, _ sorted: [UUID]) -> ReportTable {
@@ -82,7 +83,7 @@ struct AttendanceReport: SchoolReport {
         let rows = tallies.map { ReportRow([.pupil($0.pupil)] + cells($0.tally, ReportFilter(schoolClass: one.id, pupil: $0.pupil))) }
         let total = cells(tallies.map(\.tally).reduce(AttendanceTally(), +), ReportFilter(schoolClass: one.id))
         return ReportTable(
-            columns: [ReportColumn(visit.tr("Pupil"))] + columns,
+            columns: [TableColumn(visit.tr("Pupil"))] + columns,
             rows: rows.isEmpty ? [] : rows + [ReportRow([.text(visit.tr("The class"))] + total, isTotal: true)], isNumbered: true)
     }
 
@@ -92,7 +93,7 @@ struct AttendanceReport: SchoolReport {
             return ReportRow([ReportCell.text(visit.format.month(month)).opening(scope.address(Self.self, filter))] + cells(tally, filter))
         }
         return ReportTable(
-            visit.tr("By month"), columns: [ReportColumn(visit.tr("Month"))] + columns, rows: within == nil ? rows : [], isFolded: true)
+            visit.tr("By month"), columns: [TableColumn(visit.tr("Month"))] + columns, rows: within == nil ? rows : [], isFolded: true)
     }
 
     /// Bars of what was missed: those of what was attended would all look alike.
@@ -138,7 +139,7 @@ struct AttendanceReport: SchoolReport {
         let total = ReportRow(
             [.text(scope.title(visit)), .empty, .number(found.reduce(0) { $0 + measure.value($1.tally.missed) })], isTotal: true)
         let columns = [
-            ReportColumn(visit.tr("Pupil")), ReportColumn(visit.tr("Class")), ReportColumn(measure.title(visit), .figure), shareColumn,
+            TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Class")), TableColumn(measure.title(visit), .figure), shareColumn,
         ]
         let table = ReportTable(columns: columns, rows: rows.isEmpty ? [] : rows + [total], isNumbered: true)
         return ReportBody(title: narrowed(measure.title(visit)), parts: [ReportPart(tables: [table])])
@@ -156,16 +157,16 @@ struct AttendanceReport: SchoolReport {
         let rows =
             days.sorted { $0.key < $1.key }.map { row(.day($0.key), $0.value) }
             + [row(.text(visit.tr("On these days")), days.values.reduce(AbsenceCount(), +), isTotal: true)]
-        let table = ReportTable(columns: [ReportColumn(visit.tr("Day"))] + AbsenceMeasure.allCases.map { $0.column(visit) }, rows: rows)
+        let table = ReportTable(columns: [TableColumn(visit.tr("Day"))] + AbsenceMeasure.allCases.map { $0.column(visit) }, rows: rows)
         let part = ReportPart(figures: [ReportFigure(visit.tr("Pupil"), .pupil(pupil))], tables: [table])
         return ReportBody(title: title, parts: [part])
     }
 
     // MARK: - Cells and words
 
-    private var shareColumn: ReportColumn { ReportColumn(visit.tr("Attended, per cent"), .figure) }
+    private var shareColumn: TableColumn { TableColumn(visit.tr("Attended, per cent"), .figure) }
 
-    private var columns: [ReportColumn] { [shareColumn] + AbsenceMeasure.allCases.map { $0.column(visit) } }
+    private var columns: [TableColumn] { [shareColumn] + AbsenceMeasure.allCases.map { $0.column(visit) } }
 
     private func cells(_ tally: AttendanceTally, _ filter: ReportFilter) -> [ReportCell] {
         [share(tally, filter)] + AbsenceMeasure.allCases.map { cell($0, tally, filter) }

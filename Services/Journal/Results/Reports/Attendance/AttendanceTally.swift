@@ -1,3 +1,4 @@
+import Spreadsheet
 import Web
 
 /// What was missed, beside the lessons that were due: those of all pupils together.
@@ -39,17 +40,17 @@ enum AbsenceMeasure: String, CaseIterable, Sendable {
         }
     }
 
-    func column(_ visit: Visit) -> ReportColumn {
+    func column(_ visit: Visit) -> TableColumn {
         let (days, lessons) = (visit.tr("Days"), visit.tr("Lessons"))
         return switch self {
-        case .days: ReportColumn(visit.tr("all missed"), .figure, group: days)
-        case .illDays: ReportColumn(visit.tr("of them ill"), .figure, group: days)
-        case .lessons: ReportColumn(visit.tr("all missed"), .figure, group: lessons)
-        case .illLessons: ReportColumn(visit.tr("of them ill"), .figure, group: lessons)
-        case .valid: ReportColumn(visit.tr("another valid reason"), .figure, group: lessons)
-        case .notValid: ReportColumn(visit.tr("without a valid reason"), .figure, group: lessons)
-        case .open: ReportColumn(visit.tr("reason not known"), .figure, group: lessons)
-        case .late: ReportColumn(visit.tr("Late"), .figure)
+        case .days: TableColumn(visit.tr("all missed"), .figure, group: days)
+        case .illDays: TableColumn(visit.tr("of them ill"), .figure, group: days)
+        case .lessons: TableColumn(visit.tr("all missed"), .figure, group: lessons)
+        case .illLessons: TableColumn(visit.tr("of them ill"), .figure, group: lessons)
+        case .valid: TableColumn(visit.tr("another valid reason"), .figure, group: lessons)
+        case .notValid: TableColumn(visit.tr("without a valid reason"), .figure, group: lessons)
+        case .open: TableColumn(visit.tr("reason not known"), .figure, group: lessons)
+        case .late: TableColumn(visit.tr("Late"), .figure)
         }
     }
 

@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// The lists behind the figures of the class teacher's report and of the sheets.
@@ -16,7 +17,7 @@ struct ClassLists {
                 pupil.values.filter { isListed($0.value) && (scope.filter.subject ?? $0.key) == $0.key }.sorted { $0.key < $1.key }
                     .map { Row(pupil.id, pupil.classID, [.text($0.key), .mark($0.value)]) }
             }
-            let columns = [ReportColumn(visit.tr("Subject")), ReportColumn(visit.tr("Mark"), .mark)]
+            let columns = [TableColumn(visit.tr("Subject")), TableColumn(visit.tr("Mark"), .mark)]
             return try body(SubjectFigures.title(ofList: name, visit), columns, rows, in: tx)
         }
         guard let figure = ClassFigure.all.first(where: { $0.list == name }) else { throw Problem.notFound }
@@ -32,7 +33,7 @@ struct ClassLists {
                     return kind.count(count) == 0 ? nil : Row(pupil, schoolClass, [.number(kind.count(count)), .number(count.days)])
                 }
             }
-            return try body(title, [ReportColumn(title, .figure), ReportColumn(visit.tr("Whole days missed"), .figure)], rows, in: tx)
+            return try body(title, [TableColumn(title, .figure), TableColumn(visit.tr("Whole days missed"), .figure)], rows, in: tx)
         case .standing, .notAssessed:
             let listed = try pupils(in: tx).filter(figure.counts)
             let table = Self.standings("", listed, try ReportPupils(listed.map(\.id), scope, in: tx), visit)
@@ -40,7 +41,7 @@ struct ClassLists {
         case .passed, .quality, .degree:
             let counted = try pupils(in: tx).filter(figure.counts)
             let rows = counted.map { Row($0.id, $0.classID, [.mark($0.lowest), .text($0.standing?.title(visit))]) }
-            var body = try body(title, [ReportColumn(visit.tr("Lowest mark"), .mark), ReportColumn(visit.tr("Category"))], rows, in: tx)
+            var body = try body(title, [TableColumn(visit.tr("Lowest mark"), .mark), TableColumn(visit.tr("Category"))], rows, in: tx)
             let figures = Figures(counted.compactMap(\.lowest))
             body.parts[0].figures =
                 Figures.ladder.reversed().filter { figures[$0] > 0 }.map {
@@ -60,7 +61,7 @@ struct ClassLists {
             let words = telling.map { "\($0.key) — \($0.value)" }.joined(separator: ", ")
             return Row(pupil.id, pupil.classID, [.text(words), .hundredths(Figures(pupil.values.values).mean)])
         }
-        let columns = [ReportColumn(visit.tr("Subjects")), ReportColumn(visit.tr("Average"), .figure)]
+        let columns = [TableColumn(visit.tr("Subjects")), TableColumn(visit.tr("Average"), .figure)]
         guard rows.allSatisfy({ $0.cells[0] == .empty }) else {
             return list.table(title, columns: columns, rows: rows, isFolded: isFolded, visit)
         }
@@ -87,7 +88,7 @@ struct ClassLists {
         }
     }
 
-    private func body(_ title: String, _ columns: [ReportColumn], _ rows: [Row], in tx: borrowing Transaction) throws -> ReportBody {
+    private func body(_ title: String, _ columns: [TableColumn], _ rows: [Row], in tx: borrowing Transaction) throws -> ReportBody {
         let list = try ReportPupils(rows.map(\.pupil), scope, in: tx)
         return ReportBody(title: title, parts: [ReportPart(tables: [list.table(columns: columns, rows: rows, visit)])])
     }

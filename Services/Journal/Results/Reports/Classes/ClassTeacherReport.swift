@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Отчёт классного руководителя»: how many came and left, who stands where, the three figures, and what was missed.
@@ -95,8 +96,8 @@ enum ClassTeacherReport: SchoolReport {
         let counts = ClassFigure.ofMovement + ClassFigure.ofStandings + ClassFigure.ofMissed
         return ReportTable(
             visit.tr("Class by class"),
-            columns: [ReportColumn(visit.tr("Class"))] + SubjectFigures.formulaColumns(visit)
-                + counts.map { ReportColumn($0.title(visit), .figure, isTurned: true) },
+            columns: [TableColumn(visit.tr("Class"))] + SubjectFigures.formulaColumns(visit)
+                + counts.map { TableColumn($0.title(visit), .figure, isTurned: true) },
             rows: ClassRows(read.scope, visit).rows(of: Self.self) { row in
                 let figures = ClassFigures(of: row.classes, read)
                 return ClassFigure.all.map { figures[$0].opening(read.scope.address(Self.self, row.filter(list: $0.list))) }
@@ -105,7 +106,7 @@ enum ClassTeacherReport: SchoolReport {
 
     private static func bySubject(of classes: [ReportClass], _ read: ClassResults, _ visit: Visit) -> ReportTable {
         ReportTable(
-            visit.tr("Subject by subject"), columns: [ReportColumn(visit.tr("Subject"))] + read.subjects.columns(visit),
+            visit.tr("Subject by subject"), columns: [TableColumn(visit.tr("Subject"))] + read.subjects.columns(visit),
             rows: read.results.subjectFigures(of: classes).sorted { $0.key < $1.key }.map { subject, figures in
                 ReportRow(
                     [.text(subject)]

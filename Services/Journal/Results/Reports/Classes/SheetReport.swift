@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Ведомость класса»: pupils by subjects for one period. Of a parallel or a school, the page has a row for each class.
@@ -66,9 +67,9 @@ enum SheetReport: SchoolReport {
             }
             return ReportRow([.text(total.title)] + cells, isTotal: true)
         }
-        let behaviour = hasBehaviour ? [ReportColumn(Behaviour.subject, .mark, isTurned: true)] : []
+        let behaviour = hasBehaviour ? [TableColumn(Behaviour.subject, .mark, isTurned: true)] : []
         return ReportTable(
-            columns: [ReportColumn(visit.tr("Pupil"))] + subjects.map { ReportColumn($0, .mark, isTurned: true) } + sumColumns(visit)
+            columns: [TableColumn(visit.tr("Pupil"))] + subjects.map { TableColumn($0, .mark, isTurned: true) } + sumColumns(visit)
                 + behaviour,
             rows: rows + footer, isNumbered: true)
     }
@@ -78,7 +79,7 @@ enum SheetReport: SchoolReport {
         let subjects = read.results.subjectFigures(of: scope.classes).keys.sorted()
         return ReportTable(
             visit.tr("Mean marks by class"),
-            columns: [ReportColumn(visit.tr("Class"))] + subjects.map { ReportColumn($0, .figure, isTurned: true) } + sumColumns(visit),
+            columns: [TableColumn(visit.tr("Class"))] + subjects.map { TableColumn($0, .figure, isTurned: true) } + sumColumns(visit),
             rows: ClassRows(scope, visit).rows(of: Self.self) { row in
                 let (figures, absences) = (
                     read.results.subjectFigures(of: row.classes), read.absences.count(ofClasses: row.classes.map(\.id))
@@ -96,7 +97,7 @@ enum SheetReport: SchoolReport {
             })
     }
 
-    private static func sumColumns(_ visit: Visit) -> [ReportColumn] {
-        [visit.tr("Average"), visit.tr("Whole days missed"), visit.tr("Lessons missed")].map { ReportColumn($0, .figure, isTurned: true) }
+    private static func sumColumns(_ visit: Visit) -> [TableColumn] {
+        [visit.tr("Average"), visit.tr("Whole days missed"), visit.tr("Lessons missed")].map { TableColumn($0, .figure, isTurned: true) }
     }
 }

@@ -1,3 +1,4 @@
+import Spreadsheet
 import Web
 
 /// The columns that every table about subjects has: how many have which result, their mean, and the three figures.
@@ -11,8 +12,8 @@ struct SubjectFigures: Sendable {
     /// The values that each get a column with their count.
     var values: [String] { ["5", "4", "3", "2"] + (hasOnes ? ["1"] : []) + [AssessmentRules.notAssessed, "осв"] }
 
-    func columns(_ visit: Visit) -> [ReportColumn] {
-        values.map { ReportColumn($0, .figure) } + [ReportColumn(visit.tr("Average"), .figure, isTurned: true)] + Self.formulaColumns(visit)
+    func columns(_ visit: Visit) -> [TableColumn] {
+        values.map { TableColumn($0, .figure) } + [TableColumn(visit.tr("Average"), .figure, isTurned: true)] + Self.formulaColumns(visit)
     }
 
     /// - Parameter address: makes the address of a list from its name.
@@ -22,9 +23,9 @@ struct SubjectFigures: Sendable {
             + [ReportCell.hundredths(figures.mean).opening(all)] + Self.formulaCells(figures, opening: all)
     }
 
-    static func formulaColumns(_ visit: Visit) -> [ReportColumn] {
+    static func formulaColumns(_ visit: Visit) -> [TableColumn] {
         [visit.tr("Passed") + ", %", visit.tr("Quality") + ", %", visit.tr("Degree of learning")].map {
-            ReportColumn($0, .figure, isTurned: true)
+            TableColumn($0, .figure, isTurned: true)
         }
     }
 

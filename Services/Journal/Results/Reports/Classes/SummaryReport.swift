@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Paper
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Сводная ведомость»: every result of a class's year, with the council's decision (AR-5).
@@ -105,8 +106,8 @@ enum SummaryReport: SchoolReport {
             rows.append(ReportRow([.pupil(pupil), .text(words)] + nothing + [decision], isTotal: true))
         }
         return ReportTable(
-            columns: [ReportColumn(visit.tr("Pupil")), ReportColumn(visit.tr("Period"), .figure)]
-                + subjects.map { ReportColumn($0, .mark, isTurned: true) } + [ReportColumn(visit.tr("Decision of the council"))],
+            columns: [TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Period"), .figure)]
+                + subjects.map { TableColumn($0, .mark, isTurned: true) } + [TableColumn(visit.tr("Decision of the council"))],
             rows: rows, isNumbered: true)
     }
 
@@ -114,10 +115,10 @@ enum SummaryReport: SchoolReport {
         let scope = year.scope
         let formulas: [(figure: ClassFigure, value: KeyPath<Figures, Int?>)] = [(.passed, \.passed), (.quality, \.quality)]
         let columns = formulas.flatMap { formula in
-            year.parts.map { ReportColumn(year.title($0, visit), .figure, group: formula.figure.title(visit) + ", %") }
+            year.parts.map { TableColumn(year.title($0, visit), .figure, group: formula.figure.title(visit) + ", %") }
         }
         return ReportTable(
-            visit.tr("Class by class"), columns: [ReportColumn(visit.tr("Class"))] + columns,
+            visit.tr("Class by class"), columns: [TableColumn(visit.tr("Class"))] + columns,
             rows: ClassRows(scope, visit).rows(of: Self.self) { row in
                 formulas.flatMap { formula in
                     year.parts.map { part in

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// From or to where pupils moved, and by which order.
@@ -43,10 +44,10 @@ struct MoveWords {
     }
 
     /// The columns beside a pupil's name in a list of arrivals or of departures.
-    static func columns(isArrival: Bool, _ visit: Visit) -> [ReportColumn] {
+    static func columns(isArrival: Bool, _ visit: Visit) -> [TableColumn] {
         [
-            ReportColumn(visit.tr("Date"), .figure), ReportColumn(isArrival ? visit.tr("From where") : visit.tr("To where")),
-            ReportColumn(visit.tr("Order no.")),
+            TableColumn(visit.tr("Date"), .figure), TableColumn(isArrival ? visit.tr("From where") : visit.tr("To where")),
+            TableColumn(visit.tr("Order no.")),
         ]
     }
 
@@ -81,13 +82,13 @@ struct MoveTables {
             return ReportRow(cells + [words.order(of: move)])
         }
         let columns = titles.prefix(hasArrivals ? 5 : 3) + (hasLeavers ? leaving : []) + [visit.tr("Order no.")]
-        return ReportTable(title, columns: columns.map { ReportColumn($0) }, rows: rows)
+        return ReportTable(title, columns: columns.map { TableColumn($0) }, rows: rows)
     }
 
     func table(betweenClasses arrivals: [PupilMovement.Move]) -> ReportTable {
         let titles = [visit.tr("Pupil"), visit.tr("Day"), visit.tr("From where"), visit.tr("To where"), visit.tr("Order no.")]
         return ReportTable(
-            visit.tr("Moves between classes"), columns: titles.map { ReportColumn($0) },
+            visit.tr("Moves between classes"), columns: titles.map { TableColumn($0) },
             rows: sorted(arrivals).map {
                 ReportRow([.pupil($0.personID), .day($0.day), words.other(of: $0), words.className(of: $0), words.order(of: $0)])
             })

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Движение учащихся»: pupils at the beginning, arrived, left and at the end, by class and parallel, and who they are (MV-7).
@@ -78,7 +79,7 @@ struct MovementReport: SchoolReport {
 
     private var byClass: ReportTable {
         ReportTable(
-            columns: [ReportColumn(visit.tr("Class"))] + Figure.allCases.map { ReportColumn($0.shortTitle(visit), .figure) },
+            columns: [TableColumn(visit.tr("Class"))] + Figure.allCases.map { TableColumn($0.shortTitle(visit), .figure) },
             rows: scope.rowsByClass(Self.self, visit, cells: cells))
     }
 
@@ -101,6 +102,6 @@ struct MovementReport: SchoolReport {
         let rows = zip(scope.classes, pupils).flatMap { one, own in
             sorted.filter(own.contains).map { ReportRow([.pupil($0), .text(one.name.text)]) }
         }
-        return ReportTable(columns: [ReportColumn(visit.tr("Pupil")), ReportColumn(visit.tr("Class"))], rows: rows, isNumbered: true)
+        return ReportTable(columns: [TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Class"))], rows: rows, isNumbered: true)
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Spreadsheet
 
 /// What a report says. Kept copies store it as JSON, so a new field is optional and none is renamed.
 ///
@@ -68,40 +69,23 @@ struct ReportSignature: Codable, Sendable, Equatable {
     var person: UUID?
 }
 
-/// The first cell of a row names it.
+/// A table as kept copies store it, with identifiers for names. The first cell of a row names it.
+///
+/// `ReportNames` turns it into the `DataTable` that page, PDF and XLSX show.
 struct ReportTable: Codable, Sendable, Equatable {
     var title: String
-    var columns: [ReportColumn]
+    var columns: [TableColumn]
     var rows: [ReportRow]
     var isNumbered: Bool
     /// Whether the page shows only its title until it is opened.
     var isFolded: Bool
 
-    init(_ title: String = "", columns: [ReportColumn], rows: [ReportRow], isNumbered: Bool = false, isFolded: Bool = false) {
+    init(_ title: String = "", columns: [TableColumn], rows: [ReportRow], isNumbered: Bool = false, isFolded: Bool = false) {
         self.title = title
         self.columns = columns
         self.rows = rows
         self.isNumbered = isNumbered
         self.isFolded = isFolded
-    }
-}
-
-struct ReportColumn: Codable, Sendable, Equatable {
-    enum Kind: String, Codable, Sendable {
-        case text, figure, mark
-    }
-
-    let title: String
-    let kind: Kind
-    /// A common title above its own and its neighbours'.
-    let group: String?
-    let isTurned: Bool
-
-    init(_ title: String, _ kind: Kind = .text, group: String? = nil, isTurned: Bool = false) {
-        self.title = title
-        self.kind = kind
-        self.group = group
-        self.isTurned = isTurned
     }
 }
 

@@ -47,14 +47,11 @@ struct ReportNames: Sendable {
         return cell.words.map { .text($0) } ?? .empty
     }
 
-    func text(of cell: ReportCell, _ visit: Visit) -> String {
-        switch value(of: cell).value {
-        case .text(let words): words
-        case .number(let number): "\(number)"
-        case .hundredths(let hundredths): (hundredths < 0 ? "−" : "") + Average.text(hundredths: abs(hundredths), visit.language)
-        case .day(let day): cell.birthdayOf == nil ? day.short : day.withYear
-        case .money, .empty: ""
-        }
+    /// Returns the cell's value with its link and its colour.
+    func shown(_ cell: ReportCell) -> TableCell {
+        let birthday = cell.birthdayOf.flatMap { birthdays[$0] }
+        return value(of: cell)
+            .onPage(address: cell.address, text: birthday?.withYear, isAlarming: cell.isAlarming == true)
     }
 
     /// - Parameter notices: stand on the first sheet.
@@ -65,7 +62,7 @@ struct ReportNames: Sendable {
             for table in part.tables where !table.rows.isEmpty {
                 if !table.title.isEmpty { blocks.append(.heading(table.title)) }
                 let name = [part.title, table.title].filter { !$0.isEmpty }.joined(separator: " ")
-                blocks.append(.table(paperTable(table, name: name.isEmpty ? nil : name)))
+                blocks.append(.table(shown(table, name: name.isEmpty ? nil : name)))
             }
             blocks += part.notes.map { .text($0) }
             return Paper.Part(
@@ -90,24 +87,21 @@ struct ReportNames: Sendable {
         return [.table(Paper.Table(columns: columns, rows: rows))]
     }
 
-    private func paperTable(_ table: ReportTable, name: String?) -> Paper.Table {
-        let columns = table.columns.map { column in
-            let kind: Paper.Column.Kind = column.kind == .text ? .text : column.kind == .figure ? .figure : .mark
-            return Paper.Column(column.title, kind, group: column.group, isTurned: column.isTurned)
-        }
+    /// Returns the table that page and files show: with names, and with the rows' numbers first if it is numbered.
+    func shown(_ table: ReportTable, name: String? = nil) -> DataTable {
         let rows = zip(table.rows, table.numbers).map { row, number in
-            let first: [Paper.Cell] = table.isNumbered ? [number.map { .number($0) } ?? .empty] : []
-            return Paper.Row(first + row.cells.map { value(of: $0) }, row.isTotal ? .total : .plain)
+            let first: [TableCell] = table.isNumbered ? [number.map { .number($0) } ?? .empty] : []
+            return TableRow(first + row.cells.map { shown($0) }, row.isTotal ? .total : .plain)
         }
-        return Paper.Table(
-            name: name, columns: (table.isNumbered ? [Paper.Column("№", .figure)] : []) + columns, rows: rows,
+        return DataTable(
+            name: name, columns: (table.isNumbered ? [TableColumn("№", .figure)] : []) + table.columns, rows: rows,
             repeatedColumns: table.isNumbered ? 2 : 1)
     }
 }
 
 extension ReportTable {
     /// For each row its number. Further rows of one pupil have none, and neither has a total.
-    var numbers: [Int?] {
+    fileprivate var numbers: [Int?] {
         var (count, last): (Int, UUID?) = (0, nil)
         return rows.map { row in
             let pupil = row.cells.first?.pupilID

@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// Orders pupils of the scope by class and surname, and makes the first cells of their rows.
@@ -35,13 +36,13 @@ struct ReportPupils {
 
     /// A table of pupils, with their classes where the scope has several.
     func table(
-        _ title: String = "", columns: [ReportColumn], rows: [(pupil: UUID, schoolClass: UUID, cells: [ReportCell])],
+        _ title: String = "", columns: [TableColumn], rows: [(pupil: UUID, schoolClass: UUID, cells: [ReportCell])],
         isFolded: Bool = false,
         _ visit: Visit
     ) -> ReportTable {
         let hasClasses = classes.count > 1 && scope.level.kind != .schoolClass
         return ReportTable(
-            title, columns: [ReportColumn(visit.tr("Pupil"))] + (hasClasses ? [ReportColumn(visit.tr("Class"), .figure)] : []) + columns,
+            title, columns: [TableColumn(visit.tr("Pupil"))] + (hasClasses ? [TableColumn(visit.tr("Class"), .figure)] : []) + columns,
             rows: sorted(rows) { ($0.pupil, $0.schoolClass) }.map { row in
                 let ofClass: [ReportCell] = hasClasses ? [.text(classes[row.schoolClass]?.one.name.text)] : []
                 return ReportRow([name(row.pupil, of: row.schoolClass)] + ofClass + row.cells)

@@ -1,5 +1,7 @@
 import Foundation
+import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// A report as a page shows it, for the partials `reports/head` and `reports/body`.
@@ -75,7 +77,7 @@ struct ReportView: Encodable, Sendable, Equatable {
             }
             guard !tables.isEmpty || !part.figures.isEmpty else { return nil }
             let figures = part.figures.map { figure in
-                let text = names.text(of: figure.cell, visit)
+                let text = Self.text(of: names.shown(figure.cell), visit)
                 let shown = text.isEmpty ? "—" : figure.cell.isPercent == true ? text + "\u{a0}%" : text
                 return Figure(title: figure.title, cell: Cell(text: shown, address: figure.cell.address, style: ""))
             }
@@ -84,22 +86,37 @@ struct ReportView: Encodable, Sendable, Equatable {
         }
     }
 
-    private static func table(_ table: ReportTable, caption: String, _ names: ReportNames, _ visit: Visit) -> Table {
-        func cell(_ index: Int, of row: ReportRow) -> Cell {
-            let cell = row.cells.indices.contains(index) ? row.cells[index] : .empty
-            let kind = table.columns.indices.contains(index) ? table.columns[index].kind : .text
+    private static func table(_ source: ReportTable, caption: String, _ names: ReportNames, _ visit: Visit) -> Table {
+        let table = names.shown(source)
+        // The page writes a row's number into the cell that names it.
+        let corner = source.isNumbered ? 1 : 0
+        let others = table.columns.indices.dropFirst(corner + 1)
+        func cell(_ place: Int, of row: TableRow) -> Cell {
+            let kind = place < table.columns.count ? table.columns[place].kind : .text
             let style = kind == .text ? "report-words" : kind == .figure ? "report-figure" : "report-mark"
-            return Cell(text: names.text(of: cell, visit), address: cell.address, style: cell.isAlarming == true ? style + " bad" : style)
+            return Cell(
+                text: text(of: row[place], visit), address: row[place].address,
+                style: row[place].isAlarming ? style + " bad" : style)
         }
         return Table(
-            title: table.title, caption: caption, corner: table.columns.first?.title ?? "",
-            columns: table.columns.dropFirst().map { Column(title: $0.title, group: $0.group, isTurned: $0.isTurned) },
-            rows: zip(table.rows, table.numbers).map { row, number in
+            title: source.title, caption: caption, corner: source.columns.first?.title ?? "",
+            columns: table.columns[others].map { Column(title: $0.title, group: $0.group, isTurned: $0.isTurned) },
+            rows: table.rows.map { row in
                 Row(
-                    number: number, name: cell(0, of: row), cells: table.columns.indices.dropFirst().map { cell($0, of: row) },
-                    isTotal: row.isTotal)
-            }, isNumbered: table.isNumbered,
+                    number: source.isNumbered ? row[0].integer : nil, name: cell(corner, of: row),
+                    cells: others.map { cell($0, of: row) }, isTotal: row.kind == .total)
+            }, isNumbered: source.isNumbered,
             extent: table.rows.count > rowsInFrame ? visit.tr("Rows: %@. The table scrolls.", table.rows.count) : nil,
-            isFolded: table.isFolded && !table.title.isEmpty)
+            isFolded: source.isFolded && !source.title.isEmpty)
+    }
+
+    private static func text(of cell: TableCell, _ visit: Visit) -> String {
+        switch cell.value {
+        case .text(let words): words
+        case .number(let number): "\(number)"
+        case .hundredths(let number): (number < 0 ? "−" : "") + Average.text(hundredths: abs(number), visit.language)
+        case .day(let day): cell.pageText ?? day.short
+        case .money, .empty: ""
+        }
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Средний балл и итоговая»: the marks of a period beside the averages behind them, and those that are out of line.
@@ -88,7 +89,7 @@ struct AveragesReport: SchoolReport {
                         scope.address(Self.self, row.filter(list: finding.rawValue)))
                 }
         }
-        var tables = try rows.tables(columns: titles.map { ReportColumn($0, .figure) }, in: tx, cells: cells)
+        var tables = try rows.tables(columns: titles.map { TableColumn($0, .figure) }, in: tx, cells: cells)
         let all = lines(of: rows.all)
         if rows.listsGroups {
             let odd = all.filter { $0.findings.contains(.higher) || $0.findings.contains(.lower) }
@@ -128,15 +129,15 @@ struct AveragesReport: SchoolReport {
     }
 
     private func table(_ title: String, _ lines: [Line], _ list: ReportPupils, reasons: [UUID: String] = [:]) -> ReportTable {
-        let columns: [ReportColumn] = [
-            ReportColumn(visit.tr("Subject")), ReportColumn(visit.tr("Mark that is set"), .mark, isTurned: true),
-            ReportColumn(visit.tr("Mark by the average"), .mark, isTurned: true),
-            ReportColumn(visit.tr("Weighted average"), .figure, isTurned: true),
-            ReportColumn(visit.tr("Plain average"), .figure, isTurned: true),
-            ReportColumn(visit.tr("Number of marks"), .figure, isTurned: true),
+        let columns: [TableColumn] = [
+            TableColumn(visit.tr("Subject")), TableColumn(visit.tr("Mark that is set"), .mark, isTurned: true),
+            TableColumn(visit.tr("Mark by the average"), .mark, isTurned: true),
+            TableColumn(visit.tr("Weighted average"), .figure, isTurned: true),
+            TableColumn(visit.tr("Plain average"), .figure, isTurned: true),
+            TableColumn(visit.tr("Number of marks"), .figure, isTurned: true),
         ]
         return list.table(
-            title, columns: columns + (reasons.isEmpty ? [] : [ReportColumn(visit.tr("Reason"))]),
+            title, columns: columns + (reasons.isEmpty ? [] : [TableColumn(visit.tr("Reason"))]),
             rows: lines.map { line in
                 let (one, findings) = (line.taught, line.findings)
                 let query: TeacherAddress.Query = ["subject": one.subject, "period": one.schoolClass.days.key]

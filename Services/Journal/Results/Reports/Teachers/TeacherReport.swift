@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// «Отчёт учителя-предметника»: for each group how many have which mark, the three figures, and how far its lessons are.
@@ -57,7 +58,7 @@ struct TeacherReport: SchoolReport, Sendable {
             visit.tr("Marks not set"), visit.tr("Lessons held"), visit.tr("Lessons by the timetable"), visit.tr("Lessons by the plan"),
             visit.tr("Behind the plan"),
         ]
-        let tables = try rows.tables(columns: subjects.columns(visit) + lessons.map { ReportColumn($0, .figure, isTurned: true) }, in: tx) {
+        let tables = try rows.tables(columns: subjects.columns(visit) + lessons.map { TableColumn($0, .figure, isTurned: true) }, in: tx) {
             cells(of: $0)
         }
         let gap = PeriodResults.gap(of: missing(in: rows.all).count, visit)
@@ -103,7 +104,7 @@ struct TeacherReport: SchoolReport, Sendable {
             isListed.map { isListed in all.learners.filter { $0.pupil.values[$0.taught.subject].map(isListed) == true } }
             ?? missing(in: all)
         let table = try ReportPupils(learners.map(\.pupil.id), scope, in: tx).table(
-            columns: [ReportColumn(visit.tr("Subject")), ReportColumn(visit.tr("Mark"), .mark), ReportColumn(visit.tr("Teacher"))],
+            columns: [TableColumn(visit.tr("Subject")), TableColumn(visit.tr("Mark"), .mark), TableColumn(visit.tr("Teacher"))],
             rows: learners.map { pupil, one in
                 (
                     pupil.id, pupil.classID,

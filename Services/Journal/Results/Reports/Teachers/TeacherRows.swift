@@ -1,5 +1,6 @@
 import Foundation
 import Postgres
+import Spreadsheet
 import Web
 
 /// The rows of the tables that teachers' reports have: by group, by teacher and by subject, each with a total.
@@ -55,11 +56,11 @@ struct TeacherRows {
     var listsGroups: Bool { scope.level != .school || scope.isWhole || scope.filter != ReportFilter() }
 
     /// - Parameter cells: those behind a row's title.
-    func tables(columns: [ReportColumn], in tx: borrowing Transaction, cells: (Row) -> [ReportCell]) throws -> [ReportTable] {
+    func tables(columns: [TableColumn], in tx: borrowing Transaction, cells: (Row) -> [ReportCell]) throws -> [ReportTable] {
         func table(_ title: String, _ first: String, _ rows: [(title: ReportCell, row: Row)], isFolded: Bool) -> ReportTable {
             let total = rows.count > 1 ? [ReportRow([.text(visit.tr("In all"))] + cells(all), isTotal: true)] : []
             return ReportTable(
-                title, columns: [ReportColumn(first)] + columns, rows: rows.map { ReportRow([$0.title] + cells($0.row)) } + total,
+                title, columns: [TableColumn(first)] + columns, rows: rows.map { ReportRow([$0.title] + cells($0.row)) } + total,
                 isFolded: isFolded)
         }
         var tables: [ReportTable] = []
@@ -74,7 +75,7 @@ struct TeacherRows {
         }
         var groups = table(tables.isEmpty ? "" : visit.tr("Group by group"), visit.tr("Class and subject"), rows, isFolded: !tables.isEmpty)
         if scope.level != .own {
-            groups.columns.append(ReportColumn(visit.tr("Teacher")))
+            groups.columns.append(TableColumn(visit.tr("Teacher")))
             for (index, one) in taught.enumerated() { groups.rows[index] = ReportRow(groups.rows[index].cells + [.staff(one.teachers)]) }
         }
         return tables + [groups]
