@@ -96,6 +96,9 @@ extension SchoolOfTests {
         }
 
         struct Row: Decodable {
+            let title: String
+            let count: Int
+            let price: String?
             let sum: Figure
             let shares: [Figure]
         }
@@ -134,6 +137,11 @@ extension SchoolOfTests {
             let (accountant, path) = (try await cabinet.bookkeeper(), "/ledger/schools/\(school.school.text)/act")
             let page = try await accountant.get("\(path)?month=2026-10")
             #expect(page.body.contains("5793,03") && page.body.contains("Месяц не закрыт") && !page.body.contains("[["))
+            let json = try await accountant.get("\(path)?month=2026-10", accept: "application/json").body
+            let shown = try JSONDecoder().decode(Shown.self, from: Data(json.utf8))
+            let row = try #require(shown.rows.first { $0.title == "Обед, ОВЗ" })
+            #expect(shown.rows.count == 3 && row.count == 17 && row.price == "168,04")
+            #expect(row.shares.map(\.amount.kopecks) == [285_668, 0] && row.shares.last?.address == nil)
             #expect(try await accountant.get("/ledger/settlement.json?month=2026-10").body.contains(#""dueToSupplier":579303"#))
             let printed = try await SchoolOfTests.words(ofPDF: accountant.bytes("\(path).pdf?month=2026-10"))
             for text in [

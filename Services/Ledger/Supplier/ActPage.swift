@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Spreadsheet
 import Web
 
 /// The supplier's act of a month (SM-11). Each figure leads to its lines.
@@ -49,13 +50,17 @@ struct ActPage: Page {
 
 extension ActPage {
     init(_ read: ActPaper, _ visit: Visit) {
-        let (act, contract) = (read.act, read.contract)
-        let (school, month, payers) = (contract.school, act.month, act.payers)
-        func figure(_ shares: Shares, of key: SupplierAct.Key? = nil, by payer: Shares.Payer? = nil) -> Figure {
-            let lines = ActLines(school: school, month: month, row: key?.id(at: school), payer: payer)
+        typealias Place = ActPaper.Place
+        let contract = read.contract
+        let school = contract.school
+        let month = read.act.month
+        let table = read.table(visit)
+        let payers = table.columns.indices.dropFirst(Place.sum + 1)
+        func figure(_ place: Int, of row: TableRow) -> Figure {
+            let amount = row[place].amount ?? .zero
             return Figure(
-                title: payer.map { visit.words($0) } ?? visit.tr("Altogether"), amount: shares[payer], text: visit.plain(shares[payer]),
-                address: payer != nil && shares[payer] == .zero ? nil : lines.address)
+                title: place == Place.sum ? visit.tr("Altogether") : table.columns[place].title, amount: amount,
+                text: visit.plain(amount), address: row[place].address)
         }
         title = visit.tr("The supplier's act")
         back = Routes.address("/ledger/schools/{school}/month", school, query: ["month": month.iso])
@@ -63,13 +68,15 @@ extension ActPage {
         months = visit.mealMonths(around: month) { Self.address(school, $0) }
         agreement = Routes.address("/canteen/schools/{school}/month/agreement", school, query: ["month": month.iso])
         unfinished = read.unfinished(visit)
-        rows = act.rows.map { row in
+        rows = table.rows.dropLast().map { row in
             Row(
-                title: visit.words(row.key), count: row.count, price: row.key.subject.price.map { visit.plain($0) },
-                sum: figure(row.shares, of: row.key), shares: payers.map { figure(row.shares, of: row.key, by: $0) })
+                title: row[Place.title].string ?? "", count: row[Place.count].integer ?? 0,
+                price: row[Place.price].amount.map { visit.plain($0) }, sum: figure(Place.sum, of: row),
+                shares: payers.map { figure($0, of: row) })
         }
-        total = figure(act.shares)
-        shares = payers.map { figure(act.shares, by: $0) }
+        let totals = table.rows[table.rows.count - 1]
+        total = figure(Place.sum, of: totals)
+        shares = payers.map { figure($0, of: totals) }
         pdf = Routes.address("/ledger/schools/{school}/act.pdf", school, query: ["month": month.iso])
         xlsx = Routes.address("/ledger/schools/{school}/act.xlsx", school, query: ["month": month.iso])
         statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)

@@ -20,26 +20,48 @@ struct ActPaper: Sendable {
 
     func unfinished(_ visit: Visit) -> String? { contract.isClosed ? nil : visit.tr("The month is not closed: the act may still change.") }
 
-    func paper(_ visit: Visit) -> Paper {
-        let (payers, supplier) = (act.payers, contract.parties[.supplier])
-        func sums(_ shares: Shares) -> [Paper.Cell] { [.money(shares.amount)] + payers.map { .money(shares[$0]) } }
-        let rows = act.rows.enumerated().map { place, row -> Paper.Row in
-            let price: Paper.Cell = row.key.subject.price.map { .money($0) } ?? .empty
-            return Paper.Row([.number(place + 1), .text(visit.words(row.key)), .number(row.count), price] + sums(row.shares))
+    /// The places of the table's columns; after the sum stands a column for each payer.
+    enum Place {
+        static let title = 1
+        static let count = 2
+        static let price = 3
+        static let sum = 4
+    }
+
+    /// Returns a row for each ration, then the total. Each sum leads to its lines, unless a payer paid nothing.
+    func table(_ visit: Visit) -> DataTable {
+        let payers = act.payers
+        func sum(_ shares: Shares, of key: SupplierAct.Key?, by payer: Shares.Payer?) -> TableCell {
+            let row = key?.id(at: contract.school)
+            let lines = ActLines(school: contract.school, month: act.month, row: row, payer: payer)
+            let isUnpaid = payer != nil && shares[payer] == .zero
+            return TableCell.money(shares[payer]).onPage(address: isUnpaid ? nil : lines.address)
         }
-        let columns: [Paper.Column] = [
+        func sums(_ shares: Shares, of key: SupplierAct.Key?) -> [TableCell] {
+            [sum(shares, of: key, by: nil)] + payers.map { sum(shares, of: key, by: $0) }
+        }
+        let rows = act.rows.enumerated().map { place, row -> TableRow in
+            let price: TableCell = row.key.subject.price.map { .money($0) } ?? .empty
+            let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key)), .number(row.count), price]
+            return TableRow(ration + sums(row.shares, of: row.key))
+        }
+        let total: [TableCell] = [.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares, of: nil)
+        var columns: [TableColumn] = [
             .init("№", .figure), .init(visit.tr("Meal and ration")), .init(visit.tr("Quantity"), .figure),
             .init(visit.tr("Price, ₽"), .figure), .init(visit.tr("Sum, ₽"), .figure),
         ]
-        let table = Paper.Table(
-            name: visit.tr("Act"), columns: columns + payers.map { .init(visit.words($0), .figure, group: visit.tr("Of which, ₽")) },
-            rows: rows + [Paper.Row([.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares), .total)], repeatedColumns: 2
-        )
+        columns += payers.map { TableColumn(visit.words($0), .figure, group: visit.tr("Of which, ₽")) }
+        return DataTable(
+            name: visit.tr("Act"), columns: columns, rows: rows + [TableRow(total, .total)], repeatedColumns: 2)
+    }
+
+    func paper(_ visit: Visit) -> Paper {
+        let supplier = contract.parties[.supplier]
         var blocks: [Paper.Block] = unfinished(visit).map { [.notice($0)] } ?? []
         blocks += contract.facts(visit)
         // Every sheet is signed, so the first says for how much.
         blocks.append(.fact(visit.tr("Total of the act, ₽"), .money(act.total)))
-        blocks += [.table(table), .fact(visit.tr("The sum in words"), .text(act.total.inRussianWords))]
+        blocks += [.table(table(visit)), .fact(visit.tr("The sum in words"), .text(act.total.inRussianWords))]
         if let percent = supplier?.vatPercent, let vat = supplier?.vat(in: act.total) {
             blocks.append(.fact(visit.tr("Including VAT of %@ per cent, ₽", percent), .money(vat)))
         } else if supplier != nil {
