@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// What the pages of a month's papers have at their top.
@@ -31,10 +32,18 @@ struct MonthRow: Encodable, Sendable, Equatable {
     /// As the table's columns have them.
     let sums: [String]
 
-    init(_ title: String, _ address: String?, _ cells: [String], _ sums: MealSums, _ figures: [MealSheets.Figure], _ visit: Visit) {
-        (self.title, self.address, self.cells) = (title, address, cells)
-        (childDays, cost, budget, parents) = (sums.childDays, sums.cost, sums.budget, sums.parents)
-        self.sums = figures.map { visit.format.column($0.of(sums)) }
+    /// - Parameter row: a name, any other cells, the child-days, and so many `figures`: cost, budget, …, parents.
+    init(_ row: [TableCell], figures: Int, _ visit: Visit) {
+        let texts = row.map { $0.written(visit) }
+        let amounts = row.suffix(figures).map { $0.amount ?? .zero }
+        title = texts[0]
+        address = row[0].address
+        cells = Array(texts.dropFirst().dropLast(figures + 1))
+        childDays = row[row.count - figures - 1].integer ?? 0
+        cost = amounts[0]
+        budget = amounts[1]
+        parents = amounts[figures - 1]
+        sums = Array(texts.suffix(figures))
     }
 }
 
@@ -46,6 +55,17 @@ struct MonthTable: Encodable, Sendable, Equatable {
     let figures: [String]
     let rows: [MonthRow]
     let total: MonthRow?
+
+    /// - Parameter count: how many of the table's last columns are sums of money, after the child-days.
+    init(_ table: DataTable, caption: String, figures count: Int, _ visit: Visit) {
+        let titles = table.columns.map(\.title)
+        self.caption = caption
+        corner = titles[0]
+        columns = Array(titles.dropFirst().dropLast(count + 1))
+        figures = Array(titles.suffix(count))
+        rows = table.rows.filter { $0.kind == .plain }.map { MonthRow($0.cells, figures: count, visit) }
+        total = table.rows.last { $0.kind == .total }.map { MonthRow($0.cells, figures: count, visit) }
+    }
 }
 
 /// The sheets of a school's classes in sums, and whether they agree with the books (SM-6).
@@ -64,7 +84,8 @@ struct MealSheetsPage: Page {
             let read = try MealSheets(for: visit, isOne: false, in: tx)
             return (read, try MonthAgreement(of: read.booked, in: tx))
         }
-        let (school, month, figures) = (read.booked.school, read.booked.month, read.figures)
+        let school = read.booked.school
+        let month = read.booked.month
         title = visit.tr("Meal sheets of the classes")
         head = MonthHead(
             school: read.naming.roster.titles.school, month: month.iso,
@@ -73,17 +94,8 @@ struct MealSheetsPage: Page {
             pdf: Routes.address("/canteen/schools/{school}/meal-sheets.pdf", school, query: ["month": month.iso]),
             xlsx: Routes.address("/canteen/schools/{school}/meal-sheets.xlsx", school, query: ["month": month.iso]),
             back: month.start(at: school), backTitle: visit.tr("Month of meals"))
-        let rows = read.sheets.map { sheet in
-            let address = Routes.address(
-                "/canteen/schools/{school}/meal-sheet", school, query: ["month": month.iso, "class": sheet.classID])
-            return MonthRow(read.naming.schoolClass(sheet.classID), address, ["\(sheet.eaters)"], sheet.total, figures, visit)
-        }
-        classes =
-            rows.isEmpty
-            ? nil
-            : MonthTable(
-                caption: title, corner: visit.tr("Class"), columns: [visit.tr("Children fed")], figures: figures.map(\.title), rows: rows,
-                total: MonthRow(visit.tr("Altogether"), nil, ["\(read.eaters)"], read.sheets.map(\.total).total, figures, visit))
+        let table = MonthTable(read.tableOfClasses, caption: title, figures: read.figures.count, visit)
+        classes = table.rows.isEmpty ? nil : table
         self.agreement = AgreementShown(agreement, read.naming)
         isNamed = read.naming.isNamed
         nothing = .nobodyAte(visit)
@@ -160,46 +172,56 @@ struct MealSheetPage: Page {
         dates = days.map {
             Column(day: $0.day.day, date: visit.format.date($0.day), children: $0.children, address: read.lines(of: sheet, day: $0.day))
         }
-        let titles = read.accounts.isEmpty ? [] : [visit.tr("Paid in, ₽"), visit.tr("Left at the end, ₽")]
-        accountTitles = titles
-        width = days.count + 3 + sums.count + titles.count
-        var seen: Set<UUID> = []
-        groups = ordered.map { group in
-            let pupils = group.rows.map { row in
-                let account = seen.insert(row.person).inserted ? read.accounts[row.person] : nil
-                return Pupil(
-                    marks: days.map { read.mark(row.days[$0.day]) },
-                    row: MonthRow(
-                        naming.pupil(row.person), read.lines(of: sheet, child: row.person), ["\(row.days.count)"], row.sums, sums, visit),
-                    account: account.map { [$0.paidIn, $0.balance].map(visit.format.column) } ?? titles.map { _ in "" })
-            }
-            return Group(title: group.title, pupils: pupils)
+        let table = read.tableOfPupils(sheet, ordered)
+        let places = Places(table, days: days.count, figures: sums.count)
+        accountTitles = table.columns[places.account].map(\.title)
+        // The page has no column of numbers.
+        width = table.columns.count - 1
+        groups = Self.groups(of: table, places, visit)
+        total = places.monthRow(table.rows[table.rows.count - 1], visit)
+        corrections = read.tableOfCorrections(sheet).map {
+            MonthTable($0, caption: visit.tr("Corrections of closed months"), figures: sums.count, visit)
         }
-        total = MonthRow(visit.tr("Altogether"), nil, ["\(sheet.fed.count)"], sheet.own, sums, visit)
-        corrections = Self.corrections(of: sheet, read)
-        byDay = MonthTable(
-            caption: visit.tr("By day"), corner: visit.tr("Day"), columns: [visit.tr("Children fed"), visit.tr("Price of a day, ₽")],
-            figures: figures,
-            rows: days.map { day, children, own in
-                let cells = ["\(children)", visit.format.column(own.price(among: children))]
-                return MonthRow(visit.format.date(day), read.lines(of: sheet, day: day), cells, own, sums, visit)
-            }, total: nil)
+        byDay = MonthTable(read.tableOfDays(sheet), caption: visit.tr("By day"), figures: sums.count, visit)
         nothing = .nobodyAte(visit)
     }
 
-    private static func corrections(of sheet: MealSheet, _ read: MealSheets) -> MonthTable? {
-        guard !sheet.corrections.isEmpty else { return nil }
-        let (visit, figures) = (read.naming.visit, read.figures)
-        let rows = read.corrections(of: sheet).map { fed in
-            let cells = [visit.format.date(fed.day, thisYear: visit.today.year), read.categories(of: fed)]
-            return MonthRow(
-                read.naming.pupil(fed.person), read.lines(of: sheet, child: fed.person, day: fed.day), cells, fed.sums, figures, visit)
+    /// Where the columns of the pupils' table stand. The page shows them in another order than paper does.
+    private struct Places {
+        let days: Range<Int>
+        /// The days fed, the child-days and the figures.
+        let sums: Range<Int>
+        let account: Range<Int>
+
+        init(_ table: DataTable, days count: Int, figures: Int) {
+            days = 2..<2 + count
+            sums = days.upperBound..<days.upperBound + 2 + figures
+            account = sums.upperBound..<table.columns.count
         }
-        return MonthTable(
-            caption: visit.tr("Corrections of closed months"), corner: read.naming.pupils,
-            columns: [visit.tr("Day"), visit.tr("Category")],
-            figures: figures.map(\.title), rows: rows,
-            total: MonthRow(visit.tr("Total with corrections"), nil, ["", ""], sheet.total, figures, visit))
+
+        func monthRow(_ row: TableRow, _ visit: Visit) -> MonthRow {
+            MonthRow([row[1]] + sums.map { row[$0] }, figures: sums.count - 2, visit)
+        }
+    }
+
+    private static func groups(of table: DataTable, _ places: Places, _ visit: Visit) -> [Group] {
+        table.rows.indices.filter { table.rows[$0].kind == .heading }.map { heading in
+            let pupils = table.rows[(heading + 1)...].prefix { $0.kind == .plain }.map { row in
+                Pupil(
+                    marks: places.days.map { row[$0].written(visit) }, row: places.monthRow(row, visit),
+                    account: places.account.map { row[$0].written(visit) })
+            }
+            return Group(title: table.rows[heading][0].written(visit), pupils: pupils)
+        }
+    }
+}
+
+extension TableCell {
+    /// Returns the cell as the pages of a month write it.
+    fileprivate func written(_ visit: Visit) -> String {
+        if let amount { return visit.format.column(amount) }
+        if let integer { return String(integer) }
+        return pageText ?? string ?? ""
     }
 }
 
