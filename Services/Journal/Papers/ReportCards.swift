@@ -66,7 +66,7 @@ struct ReportCards {
         let people = pupils.map(\.id)
         let rules = try AssessmentRules.of(school: school, in: tx)
         let marks = Dictionary(
-            grouping: try WorkMark.of(pupils, from: period.starts, to: period.ends, today: visit.today, in: tx).filter { !$0.isHomework },
+            grouping: try WorkMark.of(pupils, from: period.starts, to: period.ends, today: visit.today, in: tx),
             by: \.personID)
         let results = Dictionary(grouping: try SubjectResult.of(people, years: [period.year], in: tx), by: \.personID)
         let missed = withAbsences ? try AbsenceCount.entries(of: people, school: school, days: period.starts...period.ends, in: tx) : [:]
@@ -93,17 +93,16 @@ struct ReportCards {
 
     private func table(_ all: [WorkMark], _ set: [SubjectResult], _ rules: AssessmentRules) -> Paper.Table {
         let shown = parts.all.filter { period.isYear || $0 <= period.part }
-        let (marks, results) = (Dictionary(grouping: all, by: \.subject), set.filter { shown.contains($0.part) })
-        let names = Set(subjects).union(marks.keys).union(results.map(\.subject))
-            .sorted { ($0 == Behaviour.subject ? 1 : 0, $0) < ($1 == Behaviour.subject ? 1 : 0, $1) }
+        let results = set.filter { shown.contains($0.part) }
+        let card = ReportCard.subjects(planned: subjects, marks: all, results: results, of: period.part, by: rules)
+        let behaviourLast = card.filter { $0.name != Behaviour.subject } + card.filter { $0.name == Behaviour.subject }
         var columns: [Paper.Column] = [.init(visit.tr("Subject"))] + (listsMarks ? [.init(visit.tr("Marks"))] : [])
         columns += [.init(visit.tr("Average"), .mark)] + shown.map { Paper.Column(parts.columnTitle($0, visit), .mark) }
-        let rows = names.map { name in
-            let own = marks[name] ?? []
-            let listed = WorkMark.listed(own, visit.language)
-            var cells: [Paper.Cell] = [.text(name)] + (listsMarks ? [.text(listed)] : [])
-            cells.append(.average(Average(own, by: rules).hundredths))
-            cells += shown.map { part in Paper.Cell.mark(results.first { $0.subject == name && $0.part == part }?.value) }
+        let rows = behaviourLast.map { subject in
+            var cells: [TableCell] = [.text(subject.name)]
+            if listsMarks { cells.append(.text(WorkMark.listed(subject.marks, visit.language))) }
+            cells.append(.average(subject.average.hundredths))
+            cells += shown.map { part in TableCell.mark(subject.results.first { $0.part == part }?.value) }
             return Paper.Row(cells)
         }
         return Paper.Table(columns: columns, rows: rows)

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Everything that a pupil was given in a period, by subject (JR-04): what the page and the file show.
+/// Everything that a pupil was given in a period, by subject (JR-04): what the page and the files show.
 struct ReportCard: Sendable {
     struct Subject: Sendable {
         let name: String
@@ -14,6 +14,8 @@ struct ReportCard: Sendable {
         let average: Average
         /// His mark for the period; nil until his teacher has set it.
         let result: SubjectResult?
+        /// His results for all parts of the year that the card shows.
+        let results: [SubjectResult]
     }
 
     let child: ChildRecord
@@ -36,24 +38,34 @@ struct ReportCard: Sendable {
         self.rules = rules
         period = shown.period
         className = shown.className
-        let marks = Dictionary(
-            grouping: try WorkMark.of([record], from: period.starts, to: period.ends, today: today, in: tx).filter { !$0.isHomework },
-            by: \.subject)
+        let marks = try WorkMark.of([record], from: period.starts, to: period.ends, today: today, in: tx)
         let part = period.part
-        let results = Dictionary(
-            try SubjectResult.of([child], years: [period.year], in: tx).filter { $0.part == part }.map { ($0.subject, $0) },
-            uniquingKeysWith: { first, _ in first })
-        let gone = Dictionary(
-            grouping: try MarkStory.of(child, from: period.starts, to: period.ends, onlyGone: true, in: tx), by: \.subject)
-        var names = Set(marks.keys).union(results.keys).union(gone.keys)
+        let results = try SubjectResult.of([child], years: [period.year], in: tx).filter { $0.part == part }
+        let gone = try MarkStory.of(child, from: period.starts, to: period.ends, onlyGone: true, in: tx)
+        var planned: [String] = []
         // What he learns now says nothing of earlier years.
         if shown.periods.goesOn(period, today: today), let home = record.classID, record.className != nil {
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: home, in: tx)
-            names.formUnion(ClassPlan.subjects(of: home, timetable, today: today))
+            planned = ClassPlan.subjects(of: home, timetable, today: today)
         }
-        subjects = names.sorted().map {
+        subjects = Self.subjects(planned: planned, marks: marks, gone: gone, results: results, of: part, by: rules)
+    }
+
+    /// Returns the rows of a pupil's card, alphabetically: each subject that is planned or has a mark or a result.
+    ///
+    /// Marks of the homework journal are left out.
+    static func subjects(
+        planned: [String], marks: [WorkMark], gone: [MarkStory] = [], results: [SubjectResult], of part: ResultPart,
+        by rules: AssessmentRules
+    ) -> [Subject] {
+        let marks = Dictionary(grouping: marks.filter { !$0.isHomework }, by: \.subject)
+        let gone = Dictionary(grouping: gone, by: \.subject)
+        let results = Dictionary(grouping: results, by: \.subject)
+        return Set(planned).union(marks.keys).union(gone.keys).union(results.keys).sorted().map { name in
             Subject(
-                name: $0, marks: marks[$0] ?? [], gone: gone[$0] ?? [], average: Average(marks[$0] ?? [], by: rules), result: results[$0])
+                name: name, marks: marks[name] ?? [], gone: gone[name] ?? [],
+                average: Average(marks[name] ?? [], by: rules), result: results[name]?.first { $0.part == part },
+                results: results[name] ?? [])
         }
     }
 }
