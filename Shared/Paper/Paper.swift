@@ -5,11 +5,6 @@ public import Spreadsheet
 ///
 /// Every sheet of the PDF carries the school, the title, the period, the day, its number and the signature lines of its part.
 public struct Paper: Sendable, Equatable {
-    public typealias Table = DataTable
-    public typealias Column = TableColumn
-    public typealias Row = TableRow
-    public typealias Cell = TableCell
-
     public let title: String
     public let school: String
     /// With its year: «2 четверть 2026/2027», «октябрь 2026».

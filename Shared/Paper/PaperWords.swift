@@ -24,7 +24,7 @@ struct PaperWords: Sendable {
     /// As papers write it: `09.12.2026`.
     func date(_ day: Day) -> String { day.iso.split(separator: "-").reversed().joined(separator: ".") }
 
-    func text(of cell: Paper.Cell) -> String {
+    func text(of cell: TableCell) -> String {
         switch cell.value {
         case .text(let words): words
         case .number(let number): String(number)

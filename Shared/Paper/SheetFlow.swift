@@ -54,7 +54,7 @@ struct SheetFlow {
         }
     }
 
-    private func adding(_ table: Paper.Table, fontSize: Double) -> SheetFlow {
+    private func adding(_ table: DataTable, fontSize: Double) -> SheetFlow {
         var flow = self
         for band in TableFit(table, within: sheet.innerWidth, largestFont: fontSize, type, words).bands { band.draw(in: &flow) }
         return flow

@@ -4,16 +4,16 @@ import Spreadsheet
 struct TableBand {
     struct Row {
         let texts: [String]
-        let kind: Paper.Row.Kind
+        let kind: TableRow.Kind
     }
 
     private struct SetCell {
         let x, width, gap: Double
-        let kind: Paper.Column.Kind
+        let kind: TableColumn.Kind
         var lines: ArraySlice<String>
     }
 
-    let columns: [Paper.Column]
+    let columns: [TableColumn]
     let widths: [Double]
     let rows: [Row]
     let fontSize: Double
@@ -50,7 +50,7 @@ struct TableBand {
     private func height(ofLines count: Int) -> Double { Double(count) * bold.lineHeight + padding }
 
     private func cells(of row: Row, _ lefts: [Double], _ font: Font, _ type: Typesetter) -> [SetCell] {
-        func cell(_ text: String, x: Double, width: Double, gap: Double, _ kind: Paper.Column.Kind) -> SetCell {
+        func cell(_ text: String, x: Double, width: Double, gap: Double, _ kind: TableColumn.Kind) -> SetCell {
             SetCell(x: x, width: width, gap: gap, kind: kind, lines: type.lines(of: text, font, within: width - 2 * padding)[...])
         }
         if row.kind == .heading { return [cell(row.texts[0], x: Sheet.side, width: widths.reduce(0, +), gap: 0, .text)] }

@@ -19,7 +19,7 @@ struct TableFit {
 
     let bands: [TableBand]
 
-    init(_ table: Paper.Table, within width: Double, largestFont: Double, _ type: Typesetter, _ words: PaperWords) {
+    init(_ table: DataTable, within width: Double, largestFont: Double, _ type: Typesetter, _ words: PaperWords) {
         let rows = table.rows.map { row in
             TableBand.Row(texts: table.columns.indices.map { words.text(of: row[$0]) }, kind: row.kind)
         }
@@ -37,7 +37,7 @@ struct TableFit {
         }
     }
 
-    private static func need(at place: Int, of columns: [Paper.Column], _ rows: [TableBand.Row], size: Double, _ type: Typesetter) -> Need {
+    private static func need(at place: Int, of columns: [TableColumn], _ rows: [TableBand.Row], size: Double, _ type: Typesetter) -> Need {
         let bold = Font(size: size, isBold: true)
         func longestWord(_ text: String) -> Double { text.split(separator: " ").map { type.width(of: String($0), bold) }.max() ?? 0 }
         let column = columns[place]
@@ -57,7 +57,7 @@ struct TableFit {
         return Need(full: max(least, min(widest, 420)) + margins, least: least + margins, isText: isText)
     }
 
-    static func gap(behind place: Int, of columns: [Paper.Column]) -> Double {
+    static func gap(behind place: Int, of columns: [TableColumn]) -> Double {
         columns[place].kind == .figure && place + 1 < columns.count && columns[place + 1].kind == .text ? gapBeforeWords : 0
     }
 

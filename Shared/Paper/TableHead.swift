@@ -16,7 +16,7 @@ struct TableHead {
     let height: Double
 
     /// `lefts` has the left edge of each column, and the right edge of the last.
-    init(columns: [Paper.Column], lefts: [Double], font: Font, type: Typesetter) {
+    init(columns: [TableColumn], lefts: [Double], font: Font, type: Typesetter) {
         let padding = TableFit.padding
         func title(_ text: String, _ places: Range<Int>, isTurned: Bool, isInGroup: Bool) -> Title {
             let width = lefts[places.upperBound] - lefts[places.lowerBound]

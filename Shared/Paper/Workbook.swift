@@ -12,8 +12,8 @@ struct Workbook {
     }
 
     private func sheets(of part: Paper.Part, _ names: inout SheetNames) -> [Spreadsheet] {
-        var tables: [(above: [(String, Paper.Cell)], table: Paper.Table)] = []
-        var lines: [(String, Paper.Cell)] = []
+        var tables: [(above: [(String, TableCell)], table: DataTable)] = []
+        var lines: [(String, TableCell)] = []
         for block in part.blocks {
             switch block {
             case .heading(let text), .text(let text), .notice(let text): lines.append((text, .empty))
@@ -23,11 +23,11 @@ struct Workbook {
                 lines = []
             }
         }
-        if tables.isEmpty { tables = [([], Paper.Table(columns: [.init(""), .init(""), .init("")], rows: []))] }
-        let head: [(String, Paper.Cell)] = [
+        if tables.isEmpty { tables = [([], DataTable(columns: [.init(""), .init(""), .init("")], rows: []))] }
+        let head: [(String, TableCell)] = [
             (words.school, .text(paper.school)), (words.period, .text(paper.period)), (words.asOf, .day(paper.asOf)),
         ]
-        let signed = part.signatures.map { ($0.role, Paper.Cell.text("______________ \($0.name)")) }
+        let signed = part.signatures.map { ($0.role, TableCell.text("______________ \($0.name)")) }
         return tables.enumerated().map { place, sheet in
             let below = (place == tables.count - 1 ? lines : []) + signed
             return Spreadsheet(

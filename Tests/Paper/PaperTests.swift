@@ -34,9 +34,9 @@ import Testing
         var random = SeededGenerator(seed: 41)
         for _ in 0..<6 {
             let columns =
-                [Paper.Column("Ученик")]
+                [TableColumn("Ученик")]
                 + (0..<1 + random.below(50)).map {
-                    Paper.Column("Предмет \($0)", random.chance(10) ? .text : .mark, group: "Группа \($0 / 4)", isTurned: random.chance(70))
+                    TableColumn("Предмет \($0)", random.chance(10) ? .text : .mark, group: "Группа \($0 / 4)", isTurned: random.chance(70))
                 }
             var written: [String] = []
             let rows = (0..<1 + random.below(70)).map { row in
@@ -44,9 +44,9 @@ import Testing
                     let count = column.kind == .text ? (random.chance(2) ? 200 : random.below(4)) : random.below(2)
                     let words = (0..<count).map { "ж\(written.count + $0)" }
                     written += words
-                    return Paper.Cell.text(words.joined(separator: " "))
+                    return TableCell.text(words.joined(separator: " "))
                 }
-                return Paper.Row([.text("Фамилия\(row) Имя")] + cells)
+                return TableRow([.text("Фамилия\(row) Имя")] + cells)
             }
             let isWide = random.chance(50)
             let part = Paper.Part(
@@ -83,7 +83,7 @@ import Testing
 
     @Test("A class of 30 stays on one landscape sheet")
     func classOnOneSheet() async throws {
-        let table = Paper.Table(columns: [.init("Ученик")], rows: (1...30).map { .init([.number($0)]) })
+        let table = DataTable(columns: [.init("Ученик")], rows: (1...30).map { .init([.number($0)]) })
         let pdf = try await paper([.init("7Б", orientation: .landscape, blocks: [.table(table)], signatures: [head])]).bytes(.pdf, visit)
         #expect(try await PrintedText.pages(of: pdf).count == 1)
     }
@@ -94,7 +94,7 @@ import Testing
             "", "\0", "a\0b", "\n\n", "\r\n\t", "\u{FFFE}\u{2028}", "שלום 👩‍👩‍👧", "<b>&amp;</b>", String(repeating: "я", count: 3000), "'/'",
         ]
         let parts = odd.map { text in
-            let table = Paper.Table(
+            let table = DataTable(
                 columns: [.init(text, group: text), .init(text, .mark, isTurned: true)],
                 rows: [.init([.text(text)], .heading), .init([]), .init([.text(text), .hundredths(.min), .number(1)], .total)],
                 repeatedColumns: 9)
@@ -108,7 +108,7 @@ import Testing
 
     @Test("Sums have their kopecks on paper, and the XLSX has the same table with its signatures")
     func values() async throws {
-        let table = Paper.Table(
+        let table = DataTable(
             columns: [.init("Кто"), .init("Сумма", .figure, group: "Бюджет"), .init("Балл", .figure)],
             rows: [.init([.text("=1+1"), .money(Money(kopecks: 82_000)), .hundredths(405)])])
         let made = paper([.init(blocks: [.fact("Дней", .number(17)), .table(table)], signatures: [head])])

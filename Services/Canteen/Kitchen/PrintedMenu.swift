@@ -40,20 +40,20 @@ enum PrintedMenu {
         return Paper.Signature(title, name: names.count == 1 ? names.joined() : "")
     }
 
-    private static func table(of meals: [PublishedMeal], _ visit: Visit) -> Paper.Table {
-        let blocks = meals.sorted { $0.kind.position < $1.kind.position }.flatMap { meal -> [Paper.Row] in
-            let dishes = meal.dishes.map { dish -> Paper.Row in
-                let head: [Paper.Cell] = [.text(dish.name), .text(dish.yieldGrams)]
+    private static func table(of meals: [PublishedMeal], _ visit: Visit) -> DataTable {
+        let blocks = meals.sorted { $0.kind.position < $1.kind.position }.flatMap { meal -> [TableRow] in
+            let dishes = meal.dishes.map { dish -> TableRow in
+                let head: [TableCell] = [.text(dish.name), .text(dish.yieldGrams)]
                 // On a signed paper an empty cell would read as «none».
                 let allergens = dish.isChecked ? dish.allergens : visit.tr("not checked for allergens")
-                return Paper.Row(head + figures(of: [dish]) + [.text(dish.recipe), .text(allergens)])
+                return TableRow(head + figures(of: [dish]) + [.text(dish.recipe), .text(allergens)])
             }
-            return [Paper.Row([.text(visit.tr(meal.kind.title))], .heading)] + dishes
-                + [Paper.Row([.text(visit.tr("Altogether")), weight(of: meal.dishes)] + figures(of: meal.dishes), .total)]
+            return [TableRow([.text(visit.tr(meal.kind.title))], .heading)] + dishes
+                + [TableRow([.text(visit.tr("Altogether")), weight(of: meal.dishes)] + figures(of: meal.dishes), .total)]
         }
         let all = meals.flatMap(\.dishes)
-        let whole = Paper.Row([.text(visit.tr("For the day")), weight(of: all)] + figures(of: all), .total)
-        return Paper.Table(
+        let whole = TableRow([.text(visit.tr("For the day")), weight(of: all)] + figures(of: all), .total)
+        return DataTable(
             columns: [
                 .init(visit.tr("Dish")), .init(visit.tr("Portion, g"), .figure), .init(visit.tr("Proteins, g"), .figure),
                 .init(visit.tr("Fats, g"), .figure), .init(visit.tr("Carbohydrates, g"), .figure), .init(visit.tr("kcal"), .figure),
@@ -62,19 +62,19 @@ enum PrintedMenu {
     }
 
     /// In whole grams; empty if a portion is not given by weight.
-    private static func weight(of dishes: [PublishedDish]) -> Paper.Cell {
+    private static func weight(of dishes: [PublishedDish]) -> TableCell {
         let known = dishes.compactMap { DraftDish.possible(DailyMenuFile.grams($0.yieldGrams)) }
         return known.count == dishes.count ? .number(Int(known.reduce(0, +).rounded())) : .empty
     }
 
     /// Proteins, fats, carbohydrates, kilocalories and price of some dishes together. What none of them names stays empty.
-    private static func figures(of dishes: [PublishedDish]) -> [Paper.Cell] {
-        func sum(_ column: [Double?], times scale: Double, as cell: (Int) -> Paper.Cell) -> Paper.Cell {
+    private static func figures(of dishes: [PublishedDish]) -> [TableCell] {
+        func sum(_ column: [Double?], times scale: Double, as cell: (Int) -> TableCell) -> TableCell {
             let known = column.compactMap(DraftDish.possible)
             return known.isEmpty ? .empty : cell(known.reduce(0) { $0 + Int(($1 * scale).rounded()) })
         }
         let columns = [dishes.map(\.protein), dishes.map(\.fat), dishes.map(\.carbohydrates)]
-        let nutrients = columns.map { sum($0, times: 100, as: Paper.Cell.hundredths) }
-        return nutrients + [sum(dishes.map(\.kilocalories), times: 1, as: Paper.Cell.number), .money(dishes.map(\.price).total)]
+        let nutrients = columns.map { sum($0, times: 100, as: TableCell.hundredths) }
+        return nutrients + [sum(dishes.map(\.kilocalories), times: 1, as: TableCell.number), .money(dishes.map(\.price).total)]
     }
 }

@@ -89,22 +89,22 @@ struct CompensationList: Sendable {
 
     var paper: Paper {
         let visit = naming.visit
-        let columns: [Paper.Column] = [
+        let columns: [TableColumn] = [
             .init("№", .figure), .init(naming.pupils), .init(visit.tr("Class"), .mark), .init(visit.tr("Document")),
             .init(visit.tr("Meal days"), .figure), .init(visit.tr("Days paid"), .figure), .init(visit.tr("Days × rate")),
             .init(visit.tr("Days not paid, corrections")), .init(visit.tr("To be paid, ₽"), .figure),
         ]
         let rows = children.enumerated().map { place, child in
             let unpaid = child.struck.map { "\(visit.format.list(of: $0.days)): \($0.reason)" } + notes(of: child)
-            return Paper.Row([
+            return TableRow([
                 .number(place + 1), .text(child.who), .text(child.schoolClass), .text(child.documents), .number(child.own.count),
                 .number(child.days(.paid).count), .text(reckoning(of: child)), .text(unpaid.joined(separator: "; ")), .money(child.amount),
             ])
         }
         let paid = children.reduce(0) { $0 + $1.days(.paid).count }
-        let sum = Paper.Row(
+        let sum = TableRow(
             [.empty, .text(visit.tr("Altogether")), .empty, .empty, .empty, .number(paid), .empty, .empty, .money(total)], .total)
-        let table = Paper.Table(name: visit.tr("Compensation"), columns: columns, rows: rows + [sum], repeatedColumns: 2)
+        let table = DataTable(name: visit.tr("Compensation"), columns: columns, rows: rows + [sum], repeatedColumns: 2)
         let blocks: [Paper.Block] = (naming.notClosed.map { [.notice($0)] } ?? []) + [.table(table)]
         return naming.paper(
             visit.tr("Compensation for children taught at home"),

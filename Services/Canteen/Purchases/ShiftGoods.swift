@@ -114,14 +114,14 @@ struct ShiftGoods: Sendable {
     }
 
     func paper(_ visit: Visit) -> Paper {
-        let table = Paper.Table(
+        let table = DataTable(
             name: visit.tr("Report by goods"),
             columns: [
                 .init(visit.tr("Product")), .init(visit.tr("Price, ₽"), .figure), .init(visit.tr("Quantity"), .figure),
                 .init(visit.tr("Sum, ₽"), .figure),
             ],
-            rows: lines.map { Paper.Row([.text($0.name), .money($0.price), .number($0.quantity), .money($0.amount)]) }
-                + [Paper.Row([.text(visit.tr("Altogether")), .empty, .number(quantity), .money(sold)], .total)])
+            rows: lines.map { TableRow([.text($0.name), .money($0.price), .number($0.quantity), .money($0.amount)]) }
+                + [TableRow([.text(visit.tr("Altogether")), .empty, .number(quantity), .money(sold)], .total)])
         let notices: [Paper.Block] = waiting(visit).map { [.notice($0)] } ?? []
         let facts: [Paper.Block] = sums(visit).map { .fact($0.title, .money($0.amount)) }
         let part = Paper.Part(

@@ -82,9 +82,9 @@ struct BookEntry: Sendable {
         ]
     }
 
-    func cells(_ visit: Visit) -> [Paper.Cell] {
-        func text(_ parts: String?...) -> Paper.Cell { .text(parts.compactMap(\.self).joined(separator: "; ")) }
-        func day(_ day: Day?) -> Paper.Cell { day.map(Paper.Cell.day) ?? .empty }
+    func cells(_ visit: Visit) -> [TableCell] {
+        func text(_ parts: String?...) -> TableCell { .text(parts.compactMap(\.self).joined(separator: "; ")) }
+        func day(_ day: Day?) -> TableCell { day.map(TableCell.day) ?? .empty }
         func order(_ paper: SignedPaper?) -> String? { paper.map { visit.tr("№ %@ of %@", $0.number, visit.fullDate($0.day)) } }
         return [
             text(file.description), text(name.full), text(gender == .female ? visit.tr("fem.") : visit.tr("masc.")), day(birthDate),
@@ -97,9 +97,9 @@ struct BookEntry: Sendable {
     static func paper(_ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let school = try SchoolOfOrders(visit, in: tx)
         let narrow: Set = [0, 2, 3, 5, 6, 8]
-        let columns = titles(visit).enumerated().map { Paper.Column($1, narrow.contains($0) ? .mark : .text) }
-        let rows = try all(of: school.id, in: tx).map { Paper.Row($0.cells(visit)) }
-        let table = Paper.Table(name: visit.tr("Alphabetical book"), columns: columns, rows: rows, repeatedColumns: 2)
+        let columns = titles(visit).enumerated().map { TableColumn($1, narrow.contains($0) ? .mark : .text) }
+        let rows = try all(of: school.id, in: tx).map { TableRow($0.cells(visit)) }
+        let table = DataTable(name: visit.tr("Alphabetical book"), columns: columns, rows: rows, repeatedColumns: 2)
         let signature = Paper.Signature(visit.tr("Head of the school"), name: school.director?.initials ?? "")
         return Paper(
             title: visit.tr("Alphabetical book"), school: school.name, period: visit.tr("All years of the school"), asOf: visit.today,

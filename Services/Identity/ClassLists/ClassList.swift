@@ -72,14 +72,14 @@ struct ClassList: Sendable {
     /// A row for each parent, so that a telephone stands beside its name.
     func paper(_ visit: Visit) -> Paper {
         let rows = pupils.enumerated().flatMap { index, pupil in
-            let own: [Paper.Cell] = [.number(index + 1), .text(pupil.name.full), pupil.birthDate.map(Paper.Cell.day) ?? .empty]
+            let own: [TableCell] = [.number(index + 1), .text(pupil.name.full), pupil.birthDate.map(TableCell.day) ?? .empty]
             let parents = pupil.parents.enumerated().map { place, parent in
                 let texts = [parent.name.full, parent.relation, parent.contact.phone.map(PhoneNumber.spaced), parent.contact.email]
-                return Paper.Row((place == 0 ? own : [.empty, .empty, .empty]) + texts.map { Paper.Cell.text($0 ?? "") })
+                return TableRow((place == 0 ? own : [.empty, .empty, .empty]) + texts.map { TableCell.text($0 ?? "") })
             }
-            return parents.isEmpty ? [Paper.Row(own)] : parents
+            return parents.isEmpty ? [TableRow(own)] : parents
         }
-        let columns: [Paper.Column] = [
+        let columns: [TableColumn] = [
             .init("№", .figure), .init(visit.tr("Pupil")), .init(visit.tr("Born"), .mark), .init(visit.tr("Parents")),
             .init(visit.tr("Relation"), .mark), .init(visit.tr("Mobile phone")), .init(visit.tr("E-mail")),
         ]

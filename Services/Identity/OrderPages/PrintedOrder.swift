@@ -54,12 +54,12 @@ extension StoredOrder {
     }
 
     /// Class by class. A column that is empty for everybody is left out.
-    private static func table(_ lines: [ListedLine], of kind: OrderKind, _ visit: Visit) -> Paper.Table {
+    private static func table(_ lines: [ListedLine], of kind: OrderKind, _ visit: Visit) -> DataTable {
         let lines = lines.sorted { left, right in
             if let one = left.from ?? left.to, let other = right.from ?? right.to, one != other { return one < other }
             return NameOrder(left.name) < NameOrder(right.name)
         }
-        let texts: [(column: Paper.Column, cells: [String?])] = [
+        let texts: [(column: TableColumn, cells: [String?])] = [
             (.init(visit.tr("Personal file"), .mark), lines.map(\.fileNumber)),
             (.init(visit.tr("From the class"), .mark), lines.map(\.from?.compact)),
             (.init(visit.tr("Into the class"), .mark), lines.map(\.to?.compact)),
@@ -68,10 +68,10 @@ extension StoredOrder {
         ]
         let filled = texts.filter { $0.cells.contains { $0 != nil } }
         let rows = lines.enumerated().map { index, listed in
-            let own: [Paper.Cell] = [.number(index + 1), .text(listed.name.full), listed.birthDate.map(Paper.Cell.day) ?? .empty]
-            return Paper.Row(own + filled.map { Paper.Cell.text($0.cells[index] ?? "") })
+            let own: [TableCell] = [.number(index + 1), .text(listed.name.full), listed.birthDate.map(TableCell.day) ?? .empty]
+            return TableRow(own + filled.map { TableCell.text($0.cells[index] ?? "") })
         }
-        let columns: [Paper.Column] = [.init("№", .figure), .init(visit.tr("Pupil")), .init(visit.tr("Born"), .mark)]
-        return Paper.Table(columns: columns + filled.map(\.column), rows: rows, repeatedColumns: 2)
+        let columns: [TableColumn] = [.init("№", .figure), .init(visit.tr("Pupil")), .init(visit.tr("Born"), .mark)]
+        return DataTable(columns: columns + filled.map(\.column), rows: rows, repeatedColumns: 2)
     }
 }

@@ -128,7 +128,7 @@ struct SchoolExport: Sendable {
 
     private static func text(day: Day?) -> String { day.map { CellValue.day.shown($0.iso) } ?? "" }
 
-    private static func text(_ cell: Paper.Cell) -> String {
+    private static func text(_ cell: TableCell) -> String {
         switch cell.value {
         case .text(let text): text
         case .day(let day): text(day: day)

@@ -91,21 +91,21 @@ struct ReportCards {
         return .text(visit.tr("The average is weighted.") + (listsMarks ? " " + signs : ""))
     }
 
-    private func table(_ all: [WorkMark], _ set: [SubjectResult], _ rules: AssessmentRules) -> Paper.Table {
+    private func table(_ all: [WorkMark], _ set: [SubjectResult], _ rules: AssessmentRules) -> DataTable {
         let shown = parts.all.filter { period.isYear || $0 <= period.part }
         let results = set.filter { shown.contains($0.part) }
         let card = ReportCard.subjects(planned: subjects, marks: all, results: results, of: period.part, by: rules)
         let behaviourLast = card.filter { $0.name != Behaviour.subject } + card.filter { $0.name == Behaviour.subject }
-        var columns: [Paper.Column] = [.init(visit.tr("Subject"))] + (listsMarks ? [.init(visit.tr("Marks"))] : [])
-        columns += [.init(visit.tr("Average"), .mark)] + shown.map { Paper.Column(parts.columnTitle($0, visit), .mark) }
+        var columns: [TableColumn] = [.init(visit.tr("Subject"))] + (listsMarks ? [.init(visit.tr("Marks"))] : [])
+        columns += [.init(visit.tr("Average"), .mark)] + shown.map { TableColumn(parts.columnTitle($0, visit), .mark) }
         let rows = behaviourLast.map { subject in
             var cells: [TableCell] = [.text(subject.name)]
             if listsMarks { cells.append(.text(WorkMark.listed(subject.marks, visit.language))) }
             cells.append(.average(subject.average.hundredths))
             cells += shown.map { part in TableCell.mark(subject.results.first { $0.part == part }?.value) }
-            return Paper.Row(cells)
+            return TableRow(cells)
         }
-        return Paper.Table(columns: columns, rows: rows)
+        return DataTable(columns: columns, rows: rows)
     }
 }
 

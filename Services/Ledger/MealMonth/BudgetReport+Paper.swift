@@ -20,40 +20,40 @@ extension BudgetReport {
     }
 
     func paper(for visit: Visit) -> Paper {
-        func cells(_ figures: Figures, hasMean: Bool) -> [Paper.Cell] {
-            let mean = hasMean ? figures.mean.map(Paper.Cell.money) : nil
+        func cells(_ figures: Figures, hasMean: Bool) -> [TableCell] {
+            let mean = hasMean ? figures.mean.map(TableCell.money) : nil
             return [.number(figures.children), mean ?? .empty, .number(figures.childDays), .money(figures.amount)]
         }
-        func lines(_ entries: [Entry], hasMean: Bool) -> [Paper.Row] {
+        func lines(_ entries: [Entry], hasMean: Bool) -> [TableRow] {
             rows(of: entries).map { row in
-                let named: [Paper.Cell] = [
+                let named: [TableCell] = [
                     .text(visit.title(of: row.named)), .text(row.named.map { visit.words(ofBudget: $0.budget) } ?? ""),
                     .text(row.grades.text),
                 ]
-                return Paper.Row(named + cells(row.figures, hasMean: hasMean))
+                return TableRow(named + cells(row.figures, hasMean: hasMean))
             }
         }
         var body = lines(own, hasMean: true)
-        body.append(Paper.Row([.text(visit.tr("Total of the month")), .empty, .empty] + cells(Figures(own), hasMean: true), .total))
+        body.append(TableRow([.text(visit.tr("Total of the month")), .empty, .empty] + cells(Figures(own), hasMean: true), .total))
         if !corrections.isEmpty {
             let all = Figures(entries)
-            body.append(Paper.Row([.text(titleOfCorrections(visit))], .heading))
+            body.append(TableRow([.text(titleOfCorrections(visit))], .heading))
             body += lines(corrections, hasMean: false)
             body.append(
-                Paper.Row(
+                TableRow(
                     [
                         .text(visit.tr("Total with corrections")), .empty, .empty, .empty, .empty, .number(all.childDays),
                         .money(all.amount),
                     ],
                     .total))
         }
-        let columns: [Paper.Column] = [
+        let columns: [TableColumn] = [
             .init(visit.tr("Category")), .init(visit.tr("Budget")), .init(visit.tr("Grades"), .mark),
             .init(visit.tr("Children fed"), .figure),
             .init(visit.tr("Mean cost of a day, ₽"), .figure), .init(visit.tr("Child-days"), .figure), .init(visit.tr("Sum, ₽"), .figure),
         ]
         var blocks: [Paper.Block] = closed == nil ? [.notice(visit.tr("The month is not closed: its figures may still change."))] : []
-        blocks.append(.table(Paper.Table(name: visit.tr("Report"), columns: columns, rows: body)))
+        blocks.append(.table(DataTable(name: visit.tr("Report"), columns: columns, rows: body)))
         blocks += budgets.map { .fact(visit.tr("From the %@ budget, ₽", visit.words(ofBudget: $0.budget)), .money($0.amount)) }
         let signers = wording.signers
         let author = signers.telephone.isEmpty ? signers.author : visit.tr("%@, tel. %@", signers.author, signers.telephone)

@@ -85,16 +85,16 @@ struct SupplierStatement: Sendable {
     }
 
     func paper(_ visit: Visit) -> Paper {
-        func cell(_ sum: Money?) -> Paper.Cell { sum.map { .money($0) } ?? .empty }
-        var rows = [Paper.Row([.day(first.first), .text(visit.tr("Opening balance")), .empty, .empty, .money(opening)], .total)]
+        func cell(_ sum: Money?) -> TableCell { sum.map { .money($0) } ?? .empty }
+        var rows = [TableRow([.day(first.first), .text(visit.tr("Opening balance")), .empty, .empty, .money(opening)], .total)]
         var balance = opening
         for line in lines {
             balance += (line.served ?? .zero) - (line.paid ?? .zero)
-            rows.append(Paper.Row([.day(line.day), .text(line.title), cell(line.served), cell(line.paid), .money(balance)]))
+            rows.append(TableRow([.day(line.day), .text(line.title), cell(line.served), cell(line.paid), .money(balance)]))
         }
-        rows.append(Paper.Row([.empty, .text(visit.tr("Turnover")), .money(served), .money(paid)], .total))
-        rows.append(Paper.Row([.day(end), .text(visit.tr("Closing balance")), .empty, .empty, .money(closing)], .total))
-        let table = Paper.Table(
+        rows.append(TableRow([.empty, .text(visit.tr("Turnover")), .money(served), .money(paid)], .total))
+        rows.append(TableRow([.day(end), .text(visit.tr("Closing balance")), .empty, .empty, .money(closing)], .total))
+        let table = DataTable(
             name: visit.tr("Reconciliation statement"),
             columns: [
                 .init(visit.tr("Date"), .figure), .init(visit.tr("Document")), .init(visit.tr("Served, ₽"), .figure),

@@ -20,9 +20,9 @@ struct PupilSheets {
         try [broughtMarks(in: tx), particulars(in: tx), missed(in: tx)].compactMap(\.self)
     }
 
-    private var firstColumns: [Paper.Column] { [.init("№", .figure), .init(visit.tr("Pupil"))] }
+    private var firstColumns: [TableColumn] { [.init("№", .figure), .init(visit.tr("Pupil"))] }
 
-    private func part(_ title: String, _ orientation: Paper.Orientation = .portrait, _ columns: [Paper.Column], _ rows: [Paper.Row])
+    private func part(_ title: String, _ orientation: Paper.Orientation = .portrait, _ columns: [TableColumn], _ rows: [TableRow])
         -> Paper.Part
     {
         Paper.Part(
@@ -36,10 +36,10 @@ struct PupilSheets {
             .filter { !$0.marks.isEmpty && !entries.classRoll.hasGone($0.personID, by: $0.day) }
         let rows = entries.pupils.flatMap { pupil in
             brought.filter { $0.personID == pupil.id }.map {
-                Paper.Row([.text(pupil.listedName), .text($0.subject), .text($0.school), .day($0.day), .text($0.text)])
+                TableRow([.text(pupil.listedName), .text($0.subject), .text($0.school), .day($0.day), .text($0.text)])
             }
         }
-        let columns: [Paper.Column] = [
+        let columns: [TableColumn] = [
             .init(visit.tr("Pupil")), .init(visit.tr("Subject")), .init(visit.tr("School")), .init(visit.tr("Day"), .mark),
             .init(visit.tr("Marks")),
         ]
@@ -57,14 +57,14 @@ struct PupilSheets {
             let orders = entries.orders(of: pupil.id, from: first, to: last).map {
                 "№ " + ($0.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")
             }
-            return Paper.Row([
+            return TableRow([
                 .number(index + 1), .text(pupil.name?.full ?? pupil.pupilCode), .text(sex ?? ""),
-                birthdays[pupil.id].map(Paper.Cell.day) ?? .empty,
+                birthdays[pupil.id].map(TableCell.day) ?? .empty,
                 .text(formerNumbers[pupil.id] ?? pupil.rosterNumber ?? ""), .text(moves ?? ""),
                 .text(moves == nil ? "" : orders.joined(separator: "\n")),
             ])
         }
-        let columns: [Paper.Column] = [
+        let columns: [TableColumn] = [
             .init(visit.tr("Sex"), .mark), .init(visit.tr("Date of birth"), .mark), .init(visit.tr("Number in the school's lists"), .mark),
             .init(visit.tr("Came, left")), .init(visit.tr("School's order")),
         ]
@@ -90,18 +90,18 @@ struct PupilSheets {
                 }
             }
         }
-        func cells(_ counts: [AbsenceCount]) -> [Paper.Cell] {
-            counts.flatMap { [$0.days, $0.lessons, $0.excused] }.map { $0 == 0 ? Paper.Cell.empty : .number($0) }
+        func cells(_ counts: [AbsenceCount]) -> [TableCell] {
+            counts.flatMap { [$0.days, $0.lessons, $0.excused] }.map { $0 == 0 ? TableCell.empty : .number($0) }
         }
-        let rows = zip(entries.pupils, counts).enumerated().map { Paper.Row([.number($0 + 1), .text($1.0.listedName)] + cells($1.1)) }
+        let rows = zip(entries.pupils, counts).enumerated().map { TableRow([.number($0 + 1), .text($1.0.listedName)] + cells($1.1)) }
         let total = spans.indices.map { place in counts.reduce(AbsenceCount()) { $0 + $1[place] } }
         let columns = spans.flatMap { span in
             [visit.tr("whole days"), visit.tr("lessons in all"), visit.tr("of them with a valid reason")].map {
-                Paper.Column($0, .mark, group: shown.parts.columnTitle(span.part, visit), isTurned: spans.count > 1)
+                TableColumn($0, .mark, group: shown.parts.columnTitle(span.part, visit), isTurned: spans.count > 1)
             }
         }
         return part(
             visit.tr("Missed days and lessons"), .portrait, firstColumns + columns,
-            rows + [Paper.Row([.empty, .text(visit.tr("The whole class"))] + cells(total), .total)])
+            rows + [TableRow([.empty, .text(visit.tr("The whole class"))] + cells(total), .total)])
     }
 }

@@ -65,19 +65,19 @@ struct SubjectSpreads {
     }
 
     private func marks(_ pupils: [ChildRecord], _ lessons: [WrittenLesson], _ term: StudyPeriods.Period, results: [ResultPart])
-        -> Paper.Table
+        -> DataTable
     {
         let (rolls, spare) = (entries.rolls(of: subject), Self.lessonsOfSpread - lessons.count)
         let titles = lessons.map(\.day.short) + Array(repeating: "", count: spare) + results.map { shown.parts.columnTitle($0, visit) }
         let rows = pupils.enumerated().map { index, pupil in
-            var cells: [Paper.Cell] = [.number(index + 1), .text(name(of: pupil, in: term, rolls))]
-            cells += lessons.map { Paper.Cell.text(signs(of: pupil.id, in: $0, rolls)) }
+            var cells: [TableCell] = [.number(index + 1), .text(name(of: pupil, in: term, rolls))]
+            cells += lessons.map { TableCell.text(signs(of: pupil.id, in: $0, rolls)) }
             cells += Array(repeating: .empty, count: spare)
-            cells += results.map { Paper.Cell.mark(result(of: pupil.id, $0, rolls)) }
-            return Paper.Row(cells)
+            cells += results.map { TableCell.mark(result(of: pupil.id, $0, rolls)) }
+            return TableRow(cells)
         }
-        return Paper.Table(
-            columns: [.init("№", .figure), .init(visit.tr("Pupil"))] + titles.map { Paper.Column($0, .mark, isTurned: true) }, rows: rows,
+        return DataTable(
+            columns: [.init("№", .figure), .init(visit.tr("Pupil"))] + titles.map { TableColumn($0, .mark, isTurned: true) }, rows: rows,
             repeatedColumns: 2)
     }
 
@@ -114,8 +114,8 @@ struct SubjectSpreads {
 
     // MARK: - The right half
 
-    private func topics(_ lessons: [WrittenLesson], firstNumber: Int) -> Paper.Table {
-        var columns: [Paper.Column] = [
+    private func topics(_ lessons: [WrittenLesson], firstNumber: Int) -> DataTable {
+        var columns: [TableColumn] = [
             .init("№", .figure), .init(visit.tr("Lesson's date"), .mark), .init(visit.tr("What was taught")), .init(visit.tr("Homework")),
         ]
         if lessons.contains(where: { subject.substitutes[$0.id] != nil }) { columns.append(.init(visit.tr("Substitute teacher"))) }
@@ -129,8 +129,8 @@ struct SubjectSpreads {
                 lesson.day.short, taught.joined(separator: "\n"), homework.joined(separator: "\n"),
                 names(subject.substitutes[lesson.id] ?? []),
             ]
-            return Paper.Row(Array(([.number(firstNumber + index)] + texts.map(Paper.Cell.text)).prefix(columns.count)))
+            return TableRow(Array(([.number(firstNumber + index)] + texts.map(TableCell.text)).prefix(columns.count)))
         }
-        return Paper.Table(columns: columns, rows: rows, repeatedColumns: 2)
+        return DataTable(columns: columns, rows: rows, repeatedColumns: 2)
     }
 }

@@ -77,16 +77,16 @@ struct LeaverPapers: Sendable {
             guard !own.isEmpty || term == terms.last else { continue }
             let rows = subjects.map { subject in
                 let given = own[subject] ?? []
-                return Paper.Row([
+                return TableRow([
                     .text(subject), .text(WorkMark.listed(given, visit.language)), .average(Average(given, by: rules).hundredths),
                     result(subject, term.part),
                 ])
             }
-            let columns: [Paper.Column] = [
+            let columns: [TableColumn] = [
                 .init(visit.tr("Subject")), .init(visit.tr("Marks")), .init(visit.tr("Average"), .mark),
                 .init(visit.tr("Mark of the period"), .mark),
             ]
-            blocks += [.heading(parts.columnTitle(term.part, visit)), .table(Paper.Table(columns: columns, rows: rows))]
+            blocks += [.heading(parts.columnTitle(term.part, visit)), .table(DataTable(columns: columns, rows: rows))]
         }
         blocks.append(.text(visit.tr("The average is weighted.") + " " + visit.tr("«5×2» is a mark of weight 2, «2→4» another attempt.")))
         if results.contains(where: { $0.year == parts.year.year }) {
@@ -120,29 +120,29 @@ struct LeaverPapers: Sendable {
         return facts.compactMap { title, value in value.map { Paper.Block.fact(title, .text($0)) } }
     }
 
-    private func result(_ subject: String, _ part: ResultPart, year: Int? = nil) -> Paper.Cell {
+    private func result(_ subject: String, _ part: ResultPart, year: Int? = nil) -> TableCell {
         .mark(results.first { $0.year == year ?? parts.year.year && $0.subject == subject && $0.part == part.key }?.value)
     }
 
     /// Subjects by results: one column for each earlier year, and one for each part of the last.
-    private func table(earlierYears: [Int], _ visit: Visit) -> Paper.Table {
+    private func table(earlierYears: [Int], _ visit: Visit) -> DataTable {
         let before = results.filter { earlierYears.contains($0.year) }
         let isTurned = earlierYears.count > 3
-        var columns: [Paper.Column] = [.init(visit.tr("Subject"))]
+        var columns: [TableColumn] = [.init(visit.tr("Subject"))]
         columns += earlierYears.map { year in
-            Paper.Column(visit.tr("Grade %@", before.first { $0.year == year }?.grade ?? 0), .mark, isTurned: isTurned)
+            TableColumn(visit.tr("Grade %@", before.first { $0.year == year }?.grade ?? 0), .mark, isTurned: isTurned)
         }
         let group = earlierYears.isEmpty ? nil : className.map { visit.tr("Grade %@", $0.grade) }
-        columns += parts.all.map { Paper.Column(parts.columnTitle($0, visit), .mark, group: group, isTurned: isTurned) }
+        columns += parts.all.map { TableColumn(parts.columnTitle($0, visit), .mark, group: group, isTurned: isTurned) }
         let rows = Self.sorted(subjects + before.map(\.subject)).map { subject in
-            var cells: [Paper.Cell] = [.text(subject)]
+            var cells: [TableCell] = [.text(subject)]
             for year in earlierYears {
                 let isFinal = before.contains { $0.year == year && $0.subject == subject && $0.part == ResultPart.final.key }
                 cells.append(result(subject, isFinal ? .final : .year, year: year))
             }
-            return Paper.Row(cells + parts.all.map { result(subject, $0) })
+            return TableRow(cells + parts.all.map { result(subject, $0) })
         }
-        return Paper.Table(columns: columns, rows: rows)
+        return DataTable(columns: columns, rows: rows)
     }
 
     /// Behaviour is no subject.

@@ -38,7 +38,7 @@ struct ReportNames: Sendable {
         return staff.sortedByName { NameOrder(people[$0]?.name, id: $0) }
     }
 
-    func value(of cell: ReportCell) -> Paper.Cell {
+    func value(of cell: ReportCell) -> TableCell {
         if let number = cell.whole { return .number(number) }
         if let hundredths = cell.fraction { return .hundredths(hundredths) }
         if let day = cell.date ?? cell.birthdayOf.flatMap({ birthdays[$0] }) { return .day(day) }
@@ -75,7 +75,7 @@ struct ReportNames: Sendable {
 
     /// A few figures are lines; many stand in three columns.
     private func blocks(of figures: [ReportFigure]) -> [Paper.Block] {
-        let facts = figures.map { figure -> (title: String, value: Paper.Cell) in
+        let facts = figures.map { figure -> (title: String, value: TableCell) in
             let shown = value(of: figure.cell)
             return (figure.cell.isPercent == true ? figure.title + ", %" : figure.title, shown == .empty ? .text("—") : shown)
         }
@@ -83,10 +83,10 @@ struct ReportNames: Sendable {
         let height = (facts.count + 2) / 3
         let rows = (0..<height).map { row in
             let across = stride(from: row, to: facts.count, by: height)
-            return Paper.Row(across.flatMap { index -> [Paper.Cell] in [.text(facts[index].title), facts[index].value] })
+            return TableRow(across.flatMap { index -> [TableCell] in [.text(facts[index].title), facts[index].value] })
         }
-        let columns = (0..<6).map { Paper.Column("", $0 % 2 == 0 ? .text : .figure) }
-        return [.table(Paper.Table(columns: columns, rows: rows))]
+        let columns = (0..<6).map { TableColumn("", $0 % 2 == 0 ? .text : .figure) }
+        return [.table(DataTable(columns: columns, rows: rows))]
     }
 
     /// Returns the table that page and files show: with names, and with the rows' numbers first if it is numbered.
