@@ -73,8 +73,8 @@ public struct Paper: Sendable, Equatable {
         /// What must not be overlooked: «The period is not over».
         case notice(String)
         /// What is said, and its value.
-        case fact(String, Cell)
-        case table(Table)
+        case fact(String, TableCell)
+        case table(DataTable)
     }
 
     public struct Signature: Sendable, Equatable {
