@@ -5,8 +5,10 @@ import Web
 extension LedgerRoutes {
     /// What is left when pupils go, and the books that a school takes away (BY-04, MV-13, EX-3).
     func addLeaversAndExport(to book: inout RouteBook) {
-        let (database, school) = (database, RouteSubject.school(parameter: "school"))
-        let (settle, export) = (SettleLeaver(database: database, outbox: outbox), ExportBooks(database: database))
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
+        let settle = SettleLeaver(database: database, outbox: outbox)
+        let export = ExportBooks(database: database)
         book.page("/ledger/leavers", .topUpAtDesk, about: .anySchool, inputs: AccountSearch.input.and(Input.saved)) {
             try await LeaversPage(for: $0, database)
         }

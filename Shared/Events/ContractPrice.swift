@@ -38,10 +38,12 @@ public struct ContractPrice: Sendable, Equatable {
     public init(
         wholePrice: Money, hours: Int, rate: Money?, groupFrom: Day, groupUntil: Day, from: Day, until: Day? = nil, freeBalance: Money
     ) {
-        let (groupFrom, groupUntil) = (Self.possible(groupFrom), Self.possible(groupUntil))
+        let groupFrom = Self.possible(groupFrom)
+        let groupUntil = Self.possible(groupUntil)
         self.from = max(Self.possible(from), groupFrom)
         self.until = min(Self.possible(until ?? groupUntil), groupUntil, Day(year: self.from.year, month: 12, day: 31) ?? groupUntil)
-        let (days, groupDays) = (self.from.days(until: self.until) + 1, groupFrom.days(until: groupUntil) + 1)
+        let days = self.from.days(until: self.until) + 1
+        let groupDays = groupFrom.days(until: groupUntil) + 1
         price = Self.share(of: wholePrice, days, outOf: groupDays)
         normativeCost = rate.map { Self.share(of: Self.possible($0) * max(hours, 0), days, outOf: groupDays) } ?? price
         certificatePart = min(price, normativeCost, Self.possible(freeBalance))

@@ -12,7 +12,8 @@ public struct EmailAddress: Equatable, Sendable {
         let text = typed.trimmingCharacters(in: .whitespacesAndNewlines)
         let parts = text.split(separator: "@", omittingEmptySubsequences: false)
         guard text.utf8.count <= 254, parts.count == 2 else { return nil }
-        let (local, domain) = (parts[0], parts[1].lowercased())
+        let local = parts[0]
+        let domain = parts[1].lowercased()
         guard !local.isEmpty, local.utf8.count <= 64,
             local.allSatisfy({ ($0.isLetter || $0.isNumber || "!#$%&'*+/=?^_`{|}~.-".contains($0)) && $0.isASCII }),
             !local.hasPrefix("."), !local.hasSuffix("."), !local.contains("..")

@@ -1,7 +1,8 @@
 extension StringProtocol {
     /// How many letters must be inserted, deleted, replaced or swapped with a neighbour to make the other text of this one.
     public func editDistance(to other: some StringProtocol) -> Int {
-        let (one, other) = (Array(self), Array(other))
+        let one = Array(self)
+        let other = Array(other)
         var beforeLast: [Int] = []
         var last = Array(0...other.count)
         for (i, letter) in one.enumerated() {

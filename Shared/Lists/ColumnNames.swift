@@ -29,7 +29,8 @@ public struct ColumnNames: Sendable {
     func remember(_ answer: ColumnAnswer, of school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             "delete from list_column where school_id = \(school) and kind = \(answer.kind.name) and title = any(\(answer.titles))")
-        let (titles, means) = (answer.names.keys.sorted(), answer.names.sorted { $0.key < $1.key }.map(\.value))
+        let titles = answer.names.keys.sorted()
+        let means = answer.names.sorted { $0.key < $1.key }.map(\.value)
         try transaction.execute(
             """
             insert into list_column (school_id, kind, title, means)

@@ -158,7 +158,8 @@ public struct ImportedListPage: Page {
         _ visit: Visit, _ door: ListDoor, _ list: ImportedList, about: String?, _ table: Table, _ outcome: ListOutcome,
         loading: LoadingNow?, alarm: String?
     ) throws {
-        let (home, another) = (try door.home(of: visit), door.address(of: try visit.uuid("school")))
+        let home = try door.home(of: visit)
+        let another = door.address(of: try visit.uuid("school"))
         let links = Links(
             section: home.section, back: (visit.tr(home.title), home.address), another: another, action: "\(another)/\(list.id.text)")
         self.init(

@@ -53,7 +53,8 @@ public struct DomainKey: Sendable {
 
     /// No line is longer than 78.
     private static func folded(_ text: String) -> String {
-        var (rest, lines) = (text[...], [String]())
+        var rest = text[...]
+        var lines = [String]()
         while !rest.isEmpty {
             lines.append(String(rest.prefix(72)))
             rest = rest.dropFirst(72)

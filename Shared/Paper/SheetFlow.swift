@@ -49,7 +49,8 @@ struct SheetFlow {
             // A class stays on one sheet where a smaller font allows it.
             let plain = adding(table, fontSize: TableFit.fontSizes[0])
             guard plain.done.count == done.count + 1, table.rows.count <= 45 else { return self = plain }
-            let (flow, count) = (self, done.count)
+            let flow = self
+            let count = done.count
             self = TableFit.fontSizes.dropFirst().lazy.map { flow.adding(table, fontSize: $0) }.first { $0.done.count == count } ?? plain
         }
     }
@@ -76,7 +77,9 @@ private struct SheetForm {
 
     /// Gives the height at which the contents begin.
     mutating func head(of part: Paper.Part, in paper: Paper, _ words: PaperWords) -> Double {
-        let (small, large, middle) = (Font(size: 9), Font(size: 12, isBold: true), Font(size: 10.5, isBold: true))
+        let small = Font(size: 9)
+        let large = Font(size: 12, isBold: true)
+        let middle = Font(size: 10.5, isBold: true)
         let when = "\(paper.period) · \(words.asOf) \(words.date(paper.asOf))"
         var y = Sheet.top
         for (text, font) in [(paper.school, small), (paper.title, large), (part.title, middle), (when, small)] {

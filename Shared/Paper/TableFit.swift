@@ -23,7 +23,8 @@ struct TableFit {
         let rows = table.rows.map { row in
             TableBand.Row(texts: table.columns.indices.map { words.text(of: row[$0]) }, kind: row.kind)
         }
-        var (size, needs) = (0.0, [Need]())
+        var size = 0.0
+        var needs = [Need]()
         for candidate in Self.fontSizes where candidate <= largestFont {
             size = candidate
             needs = table.columns.indices.map { Self.need(at: $0, of: table.columns, rows, size: candidate, type) }
@@ -76,7 +77,8 @@ struct TableFit {
 
     /// Where there is more than enough, text takes it; among many narrow columns, these do.
     private static func share(_ width: Double, among needs: [Need]) -> [Double] {
-        let (full, least) = (needs.reduce(0) { $0 + $1.full }, needs.reduce(0) { $0 + $1.least })
+        let full = needs.reduce(0) { $0 + $1.full }
+        let least = needs.reduce(0) { $0 + $1.least }
         if full > width {
             let part = full > least ? (width - least) / (full - least) : 0
             return needs.map { $0.least + ($0.full - $0.least) * part }

@@ -47,7 +47,8 @@ private struct SheetNames {
             String.UnicodeScalarView(wanted.unicodeScalars.filter { $0.value >= 32 && !"[]:*?/\\'".unicodeScalars.contains($0) }))
         name = String(name.prefix(25))
         while name.utf16.count > 25 { name.removeLast() }
-        var (free, number) = (name, 1)
+        var free = name
+        var number = 1
         while !taken.insert(free.lowercased()).inserted {
             number += 1
             free = "\(name) \(number)"

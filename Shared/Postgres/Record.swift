@@ -74,7 +74,8 @@ final class NamedResult {
     }
 
     private func lookup<Value: Column>(_ name: StaticString, as type: Value.Type, in result: OpaquePointer) throws -> Lookup {
-        let (address, identifier) = (UnsafeRawPointer(name.utf8Start), ObjectIdentifier(type))
+        let address = UnsafeRawPointer(name.utf8Start)
+        let identifier = ObjectIdentifier(type)
         if next < lookups.count, lookups[next].name == address, lookups[next].type == identifier {
             next += 1
             return lookups[next - 1]

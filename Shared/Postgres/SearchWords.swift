@@ -34,7 +34,8 @@ public enum SearchWords {
 
     /// Whether a name has all the words, or words that begin so. It is asked of every name, so only the beginning of a long text counts.
     public static func match(_ text: String, in name: String) -> Bool {
-        let (wanted, there) = (of(String(text.prefix(200))), of(name))
+        let wanted = of(String(text.prefix(200)))
+        let there = of(name)
         return !wanted.isEmpty && wanted.allSatisfy { word in there.contains { $0.hasPrefix(word) } }
     }
 }

@@ -17,7 +17,10 @@ public struct TemporaryBinding: Sendable {
     }
 
     func declare(_ queue: String, on connection: Connection) throws {
-        let (passive, durable, exclusive, autoDelete): (Int32, Int32, Int32, Int32) = (0, 0, 0, 1)
+        let passive: Int32 = 0
+        let durable: Int32 = 0
+        let exclusive: Int32 = 0
+        let autoDelete: Int32 = 1
         _ = queue.withAMQPBytes {
             amqp_queue_declare(connection.state, Connection.channel, $0, passive, durable, exclusive, autoDelete, amqp_table_t())
         }

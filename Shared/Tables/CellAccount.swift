@@ -80,7 +80,8 @@ public struct CellAccount: Sendable, Codable, Equatable {
 
     /// Adds what another account has and this one has not.
     public mutating func add(_ other: CellAccount) {
-        let (known, named) = (Set(unused), Set(unused.map(\.place)))
+        let known = Set(unused)
+        let named = Set(unused.map(\.place))
         // A list that is kept without its unknown columns finds them empty when it is read again.
         let new = other.unused.filter { !known.contains($0) && !($0.why == RowReader.emptyColumn && named.contains($0.place)) }
         let room = max(0, Self.limit - unused.count)

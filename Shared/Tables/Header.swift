@@ -98,7 +98,8 @@ struct Header {
     /// Two rows of which the upper one groups the titles of the lower one; nil where they do not look so.
     init?(pairAt index: Int, in sheet: Sheet) {
         guard index + 1 < sheet.rows.count else { return nil }
-        let (upper, lower) = (sheet.rows[index], sheet.rows[index + 1])
+        let upper = sheet.rows[index]
+        let lower = sheet.rows[index + 1]
         let width = min(max(upper.cells.count, lower.cells.count), TableLimits.columns)
         guard lower.number == upper.number + 1, (1..<max(1, width)).contains(where: { upper[$0].isEmpty && !lower[$0].isEmpty }),
             lower.cells.count(where: { !$0.isEmpty }) >= 2, !lower.cells.contains(where: Self.isValue)
@@ -109,7 +110,8 @@ struct Header {
         guard filled.count > 1 || lower.cells.prefix(upper.cells.prefix(while: \.isEmpty).count).contains(where: { !$0.isEmpty }) else {
             return nil
         }
-        var (group, groups): (String, Set<String>) = ("", [])
+        var group: String = ""
+        var groups: Set<String> = []
         let titles = (0..<width).map { column -> String in
             if !upper[column].isEmpty {
                 group = lower[column].isEmpty && merges.isEmpty ? "" : Self.title(upper[column])

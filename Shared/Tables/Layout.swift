@@ -36,7 +36,8 @@ struct Layout {
         var byField: [Int: (match: Match, column: Int)] = [:]
         var byColumn: [Int: (match: Match, field: Int)] = [:]
         for (match, field, column) in claims.sorted(by: { $0 < $1 }) {
-            let (title, meaning) = (header.titles[column], kind.columns[field].title)
+            let title = header.titles[column]
+            let meaning = kind.columns[field].title
             switch (byField[field], byColumn[column]) {
             case (nil, nil):
                 (byField[field], byColumn[column]) = ((match, column), (match, field))
@@ -96,7 +97,8 @@ struct Layout {
                     && kind.said[readings.whole] == nil
             }
         }
-        let (letter, grade) = (free(Self.letters), free(Self.grades))
+        let letter = free(Self.letters)
+        let grade = free(Self.grades)
         guard let place = places[key] else {
             if let letter, let grade { (places[key], classHalf) = (grade, letter) }
             return

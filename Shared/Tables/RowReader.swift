@@ -66,11 +66,13 @@ struct RowReader {
         if let (schoolClass, row) = fit.schoolClass, let key = kind.blockClass?.key {
             begin([key: schoolClass.compact], title: row.map { sheet.rows[$0].cells } ?? [sheet.name])
         }
-        let (spread, merges) = (sheet.spread, sheet.mergesByRow)
+        let spread = sheet.spread
+        let merges = sheet.mergesByRow
         var last: [String: String] = [:]
         for index in sheet.rows.indices {
             guard index >= shape.start else { continue }
-            let (row, line) = (sheet.rows[index], offset + sheet.rows[index].number)
+            let row = sheet.rows[index]
+            let line = offset + sheet.rows[index].number
             if let again = shape.header(at: index, in: sheet) {
                 headersLeft -= 1
                 guard headersLeft >= 0 else { throw TableLimits.tooComplex }
@@ -201,10 +203,12 @@ struct RowReader {
     private mutating func take(
         _ row: Sheet.Row, spread: Sheet.Row, _ merges: [Sheet.Merge], line: Int, _ shape: RowShape, last: inout [String: String]
     ) throws(FileRefused) {
-        let (layout, titles) = (shape.layout, shape.layout.header.titles)
+        let layout = shape.layout
+        let titles = shape.layout.header.titles
         if isText, let why = shape.misfit(row.cells) { return damage.append(Table.Damage(line: line, why: why, cells: row.cells)) }
         var cells = row.cells + repeatElement("", count: max(0, max(titles.count, spread.cells.count) - row.cells.count))
-        var (continued, refusal): (Set<String>, Sentence?) = ([], nil)
+        var continued: Set<String> = []
+        var refusal: Sentence? = nil
         for merge in merges {
             let fields = shape.fields.filter { merge.columns.contains($0.place) }
             if fields.count > 1 { refusal = Self.mergedAcross(titles[fields[0].place], titles[fields[1].place]) }
@@ -261,7 +265,8 @@ struct RowReader {
     private mutating func values(of cells: [String], line: Int, refusals: [String: Sentence] = [:], continued: Set<String> = [])
         -> Table.Row
     {
-        var (values, refusals): ([String: String], _) = ([:], refusals)
+        var values: [String: String] = [:]
+        var refusals: _ = refusals
         // Columns that nobody knows keep their own names: programs may still ask for them.
         for (place, name) in ownNames { values[name] = cells[place] }
         for column in kind.columns {

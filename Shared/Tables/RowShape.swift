@@ -148,7 +148,8 @@ struct RowShape {
         guard let half = layout.classHalf, half < cells.count, !cells[half].isEmpty,
             let place = fields.first(where: \.column.isClass)?.place
         else { return }
-        let (own, other) = (cells[place], cells[half])
+        let own = cells[place]
+        let other = cells[half]
         if let name = ClassName(own), !name.letter.isEmpty {
             if other.uppercased() == name.letter || other == "\(name.grade)" { cells[half] = "" }
         } else if (Int(own) == nil) != (Int(other) == nil) {

@@ -50,8 +50,10 @@ struct SeparatedText {
         var damage: [(row: Int, why: Sentence)] = []
         var cells: [String] = []
         var cell: [UInt8] = []
-        var (isQuoted, hasCell) = (false, false)
-        var (line, begins) = (firstLine, firstLine)
+        var isQuoted = false
+        var hasCell = false
+        var line = firstLine
+        var begins = firstLine
         var place = start
 
         var budget = budget

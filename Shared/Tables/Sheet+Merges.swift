@@ -52,7 +52,8 @@ extension Sheet {
     /// Where the rows with these numbers stand in ``rows``.
     func indices(ofRows numbers: ClosedRange<Int>) -> Range<Int> {
         func first(where isReached: (Int) -> Bool) -> Int {
-            var (low, high) = (0, rows.count)
+            var low = 0
+            var high = rows.count
             while low < high {
                 let middle = (low + high) / 2
                 if isReached(rows[middle].number) { high = middle } else { low = middle + 1 }

@@ -62,7 +62,8 @@ struct SheetBuilder {
 
     /// Merges a range that begins at a column of the current row.
     mutating func span(from column: Int, columns: Int, rows: Int) throws(FileRefused) {
-        let (columns, rows) = (min(max(1, columns), Self.last), min(max(1, rows), Self.last))
+        let columns = min(max(1, columns), Self.last)
+        let rows = min(max(1, rows), Self.last)
         try merge(rows: lastNumber...(lastNumber + rows - 1), columns: column...(column + columns - 1))
     }
 

@@ -59,7 +59,8 @@ enum TextBytes {
         units.reserveCapacity(bytes.count / 2)
         var place = bytes.startIndex
         while place + 1 < bytes.endIndex {
-            let (first, second) = (UInt16(bytes[place]), UInt16(bytes[place + 1]))
+            let first = UInt16(bytes[place])
+            let second = UInt16(bytes[place + 1])
             units.append(isLittle ? second << 8 | first : first << 8 | second)
             place += 2
         }

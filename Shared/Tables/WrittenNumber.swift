@@ -23,7 +23,9 @@ enum WrittenNumber {
         init(code: String) {
             let first = code.prefix(255).prefix { $0 != ";" }
             var bare = ""
-            var (isQuoted, isEscaped, isBracketed) = (false, false, false)
+            var isQuoted = false
+            var isEscaped = false
+            var isBracketed = false
             for character in first {
                 if isEscaped { isEscaped = false; continue }
                 switch character {
@@ -90,7 +92,8 @@ enum WrittenNumber {
         if shown.first == "0", shown.count > 1, shown.utf8.allSatisfy({ (48...57).contains($0) }) { return shown }
         guard let value = Double(text), value.isFinite else { return text }
         if shown.contains("/") { return shown }
-        let (number, digits) = (isPercentage ? value * 100 : value, shown.filter { $0.isASCII && $0.isNumber })
+        let number = isPercentage ? value * 100 : value
+        let digits = shown.filter { $0.isASCII && $0.isNumber }
         // Whether a comma parts thousands or decimals is seen from which of the two gives the digits that are shown.
         let behind = shown.reversed().drop { !$0.isNumber }.prefix(while: \.isNumber).count
         let decimals = [0, min(15, behind)].first { Double(digits) == Double(rounded(abs(number) * pow(10, Double($0)), to: 0)) }
@@ -108,7 +111,8 @@ enum WrittenNumber {
     }
 
     private static func fraction(_ value: Double, _ greatest: Int) -> String {
-        let (whole, part) = (abs(value).rounded(.down), abs(value).truncatingRemainder(dividingBy: 1))
+        let whole = abs(value).rounded(.down)
+        let part = abs(value).truncatingRemainder(dividingBy: 1)
         func miss(_ denominator: Int) -> Double { abs((part * Double(denominator)).rounded() / Double(denominator) - part) }
         let denominator = (1...greatest).min { miss($0) < miss($1) - 1e-12 } ?? 1
         guard denominator > 1 else { return plain(value.rounded()) }

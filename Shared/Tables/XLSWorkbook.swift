@@ -49,7 +49,8 @@ enum XLSWorkbook {
         _ data: Data, form: String, needing path: String, else missing: FileRefused, _ budget: TableBudget
     ) throws(FileRefused) -> [Sheet] {
         let folder = FileManager.default.temporaryDirectory
-        let (file, output) = (folder.appending(path: "\(UUID().uuidString).xls"), folder.appending(path: "\(UUID().uuidString).json"))
+        let file = folder.appending(path: "\(UUID().uuidString).xls")
+        let output = folder.appending(path: "\(UUID().uuidString).json")
         defer { for path in [file, output] { try? FileManager.default.removeItem(at: path) } }
         guard let program = Bundle.module.path(forResource: "xls", ofType: "py"),
             FileManager.default.createFile(atPath: file.path, contents: data, attributes: [.posixPermissions: 0o600])
@@ -103,7 +104,8 @@ enum XLSWorkbook {
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        var (none, all) = (sigset_t(), sigset_t())
+        var none = sigset_t()
+        var all = sigset_t()
         sigemptyset(&none)
         sigfillset(&all)
         posix_spawnattr_setsigmask(&attributes, &none)

@@ -39,7 +39,8 @@ enum XLSXWorkbook {
     private static func unescaped(_ bytes: [UInt8]) -> String {
         guard bytes.contains(UInt8(ascii: "_")) || bytes.contains(13) else { return String(decoding: bytes, as: UTF8.self) }
         let source = Array(String(decoding: bytes, as: UTF8.self).utf16)
-        var (units, place): ([UInt16], Int) = ([], 0)
+        var units: [UInt16] = []
+        var place: Int = 0
         while place < source.count {
             if source[place...].starts(with: "_x".utf16), place + 6 < source.count, source[place + 6] == 95,
                 let unit = UInt16(String(decoding: source[(place + 2)..<(place + 6)], as: UTF16.self), radix: 16)
@@ -197,9 +198,8 @@ enum XLSXWorkbook {
                 try builder.hide(columns: Int(first) - 1, count: Int(last) - Int(first) + 1)
             case "mergeCell":
                 let corners = (attributes["ref"] ?? "").split(separator: ":")
-                let (columns, rows) = (
-                    corners.compactMap { Self.column(String($0)) }, corners.compactMap { Int($0.drop(while: \.isLetter)) }
-                )
+                let columns = corners.compactMap { Self.column(String($0)) }
+                let rows = corners.compactMap { Int($0.drop(while: \.isLetter)) }
                 guard columns.count == 2, rows.count == 2, columns[0] <= columns[1], rows[0] <= rows[1] else { return }
                 try builder.merge(rows: rows[0]...rows[1], columns: columns[0]...columns[1])
             default: break

@@ -18,11 +18,14 @@ extension XMLReader {
 
     /// -1 for a byte that is no letter by itself.
     private static func letter(_ byte: UInt8, by converter: iconv_t) -> Int32 {
-        var (input, output): ([CChar], [CChar]) = ([CChar(bitPattern: byte)], [0, 0, 0, 0])
-        var (unread, room) = (1, 4)
+        var input: [CChar] = [CChar(bitPattern: byte)]
+        var output: [CChar] = [0, 0, 0, 0]
+        var unread = 1
+        var room = 4
         input.withUnsafeMutableBufferPointer { input in
             output.withUnsafeMutableBufferPointer { output in
-                var (from, to) = (input.baseAddress, output.baseAddress)
+                var from = input.baseAddress
+                var to = output.baseAddress
                 _ = iconv(converter, &from, &unread, &to, &room)
             }
         }

@@ -35,7 +35,8 @@ enum XMLWorkbook {
             case "NumberFormat": formats[style] = attributes["Format"].map { Self.namedFormats[$0] ?? WrittenNumber.Format(code: $0) }
             case "Worksheet": (self.name, isHidden, isInSheet, columns) = (attributes["Name"] ?? "", false, true, 0)
             case "Column":
-                let (first, count) = (number("Index").map { $0 - 1 } ?? columns, 1 + (number("Span") ?? 0))
+                let first = number("Index").map { $0 - 1 } ?? columns
+                let count = 1 + (number("Span") ?? 0)
                 if attributes["Hidden"] == "1" { try builder.hide(columns: first, count: count) }
                 columns = first + count
             case "Row":

@@ -48,7 +48,8 @@ extension DayLine {
         }
         if let place = now.map(Self.percent) {
             let bell = #"<path class="dl-bell" transform="translate(-8 2) scale(.667)" d="\#(Self.bell)"/>"#
-            let (before, needed) = (place / 100 * Self.narrowest, Double(caption.count) * Self.letterWidth + Self.besideBell)
+            let before = place / 100 * Self.narrowest
+            let needed = Double(caption.count) * Self.letterWidth + Self.besideBell
             if needed <= Self.narrowest - before { return placed(at: place, bell + words("dl-say", x: Self.besideBell, caption)) }
             if needed <= before { return placed(at: place, bell + words("dl-say dl-say--before", x: -Self.besideBell, caption)) }
         }

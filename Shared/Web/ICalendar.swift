@@ -93,7 +93,8 @@ public struct ICalendar: Sendable {
 
     /// Sign by sign: with an accent a comma is another letter, and still a comma to whoever reads the file.
     private static func escaped(_ text: String) -> String {
-        var (escaped, isAfterReturn) = ("", false)
+        var escaped = ""
+        var isAfterReturn = false
         for sign in text.unicodeScalars {
             switch sign {
             case "\\", ";", ",": escaped += "\\" + String(sign)
@@ -110,7 +111,8 @@ public struct ICalendar: Sendable {
 
     /// No line is longer than 75 bytes; the rest follows after a space, and no letter is torn apart.
     private static func folded(_ line: String) -> String {
-        var (text, length) = ("", 0)
+        var text = ""
+        var length = 0
         for letter in line.unicodeScalars {
             let size = String(letter).utf8.count
             if length + size > 75 {

@@ -17,7 +17,8 @@ enum PlainSheet {
         var plain = ""
         var start = sheet.startIndex
         for end in sheet.indices where sheet[end] == "{" || sheet[end] == "}" || sheet[end] == ";" {
-            let (words, sign) = (sheet[start..<end], sheet[end])
+            let words = sheet[start..<end]
+            let sign = sheet[end]
             start = sheet.index(after: end)
             let layer = words.hasPrefix("@layer ") ? words.dropFirst("@layer ".count) : nil
             switch (sign, layer) {
@@ -46,7 +47,8 @@ enum PlainSheet {
     /// A declaration about several sides as one for each.
     private static func spelledOut(_ declaration: Substring) -> String {
         guard let colon = declaration.firstIndex(of: ":") else { return String(declaration) }
-        let (name, value) = (declaration[..<colon], declaration[colon...].dropFirst())
+        let name = declaration[..<colon]
+        let value = declaration[colon...].dropFirst()
         switch name {
         case "margin-inline", "margin-block", "padding-inline", "padding-block":
             let values = pieces(of: value, between: " ")

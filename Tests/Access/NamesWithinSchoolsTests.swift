@@ -46,7 +46,8 @@ import Testing
     }
 
     @Test("Each school has its gate-1, with a key and a user of its own") func sameName() async throws {
-        let (one, two) = (try await register("gate-1", at: first), try await register("gate-1", at: second))
+        let one = try await register("gate-1", at: first)
+        let two = try await register("gate-1", at: second)
         #expect(one.name == "gate-1" && one.schoolID == first)
         #expect(two.ownName == "gate-1" && two.schoolID == second && two.brokerUser != one.brokerUser)
         for school in [first, second] {

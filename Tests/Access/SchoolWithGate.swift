@@ -33,7 +33,8 @@ extension SchoolWithLibrary {
 
     /// Another school in the same installation, and its guard.
     func neighbour() async throws -> (school: UUID, gateGuard: UUID) {
-        let (school, person) = (UUID.v7(), UUID.v7())
+        let school = UUID.v7()
+        let person = UUID.v7()
         let record = SchoolChanged(
             schoolID: school, version: 1, name: "Заречная", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
         let rights = RightsChanged(

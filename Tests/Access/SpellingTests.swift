@@ -21,9 +21,12 @@ import Testing
             let digits = String(number, radix: radix, uppercase: true)
             return String(repeating: "0", count: width - digits.count) + digits
         }
-        let (hex, long, low) = (padded(value, 10, radix: 16), padded(value & 0xFFFF_FFFF, 10), padded(value & 0xFFFF, 5))
+        let hex = padded(value, 10, radix: 16)
+        let long = padded(value & 0xFFFF_FFFF, 10)
+        let low = padded(value & 0xFFFF, 5)
         let bytes = (0..<5).reversed().map { padded(value >> UInt64($0 * 8) & 0xFF, 2, radix: 16) }
-        let (series, high) = (padded(value >> 16 & 0xFF, 3), padded(value >> 16 & 0xFFFF, 5))
+        let series = padded(value >> 16 & 0xFF, 3)
+        let high = padded(value >> 16 & 0xFFFF, 5)
         let latin = [
             hex, hex.lowercased(), "0x" + hex, String(hex.suffix(8)), bytes.joined(separator: ":"), bytes.joined(separator: " "),
             bytes.joined(separator: "-"), long, "№ \(long) ", padded(value, 14), padded(value & 0xFF_FFFF, 8), "\(series),\(low)",
@@ -57,7 +60,8 @@ import Testing
     @Test("AX-06: every copy is found in every spelling of its number, and no number finds a longer one") func copies() async throws {
         var generator = SeededGenerator(seed: 34)
         let digits = Set((0..<12).map { _ in Int.random(in: 100...999, using: &generator) })
-        let (book, home) = (try await school.book("Биология 5", copies: 0), school.school)
+        let book = try await school.book("Биология 5", copies: 0)
+        let home = school.school
         let numbers = digits.flatMap { ["\($0)", "\($0)1", "Б-\($0)", "A-\($0)"] } + ["2024-15", "202-415", "017", "17"]
         try await school.database.transaction { tx in
             try KeepCopies(school: home, book: book).add(numbers: numbers, in: tx)
@@ -112,10 +116,11 @@ import Testing
         async throws
     {
         try await school.story { [school, place] client in
-            let (librarian, keeper) = (
-                try await school.browser(client, school.librarian), try await school.browser(client, school.gateGuard)
-            )
-            let (egor, typed, cards) = (school.pupils[1], "64Ф429396Ф", "/access/children/\(school.pupils[1].text)/cards")
+            let librarian = try await school.browser(client, school.librarian)
+            let keeper = try await school.browser(client, school.gateGuard)
+            let egor = school.pupils[1]
+            let typed = "64Ф429396Ф"
+            let cards = "/access/children/\(school.pupils[1].text)/cards"
             #expect(try await keeper.post(cards, ["number": "64А429396А"]).body.contains("читается двояко"))
             #expect(try await keeper.post(cards, ["number": typed]).status == .seeOther)
             let card = try #require(try await school.database.read { try Card.all(of: egor, in: $0) }.first)

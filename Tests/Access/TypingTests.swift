@@ -14,7 +14,8 @@ import Testing
 
     @Test("All that is wrong with a book is said at once, and a long subject is not cut") func book() async throws {
         try await school.story { [school, place] client in
-            let (librarian, long) = (try await school.browser(client, school.librarian), String(repeating: "ы", count: 101))
+            let librarian = try await school.browser(client, school.librarian)
+            let long = String(repeating: "ы", count: 101)
             let seen = try await librarian.post("\(place)/books", ["title": "Алгебра", "subject": long, "year": "23", "copies": "много"])
             #expect(seen.status == .unprocessableContent)
             for text in ["subject-wrong", "year-wrong", "copies-wrong", long, "Алгебра", "много"] {
@@ -50,7 +51,8 @@ import Testing
 
     @Test("A visitor's days and hours are read as people write them, and his pass by its digits in groups") func visitor() async throws {
         try await school.story { [school, place] client in
-            let (teacher, keeper) = (try await school.browser(client, school.teacher), try await school.browser(client, school.gateGuard))
+            let teacher = try await school.browser(client, school.teacher)
+            let keeper = try await school.browser(client, school.gateGuard)
             let until = (school.today + 2).iso.split(separator: "-").reversed().joined(separator: ".")
             let made = try await teacher.post("/access/visitors", ["name": "Орлова Вера", "until": until, "begins": "8-30"])
             #expect(made.status == .seeOther)

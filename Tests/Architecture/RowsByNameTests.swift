@@ -19,7 +19,8 @@ import Testing
     }
 
     @Test("every column that is read by name is one that its statement gives, and gives once") func columns() throws {
-        var (reads, exact) = (0, 0)
+        var reads = 0
+        var exact = 0
         for (module, files) in Dictionary(grouping: try SwiftFile.product.get(), by: \.module) {
             let schema = ["Services", "Shared"].flatMap { SourceTree.files(in: "\($0)/\(module)", ending: ".sql") }
             let check = ColumnCheck(files, schema: try schema.map(SourceTree.text))

@@ -83,7 +83,8 @@ final class LedgerOfTests {
     private func own(_ charge: Charge) -> Money { charge.amount - (parts[charge.chargeID]?.amount ?? .zero) - subsidised(charge) }
 
     private func tell(_ charge: Charge) async throws {
-        let (now, outbox) = (canteen.now, canteen.outbox)
+        let now = canteen.now
+        let outbox = canteen.outbox
         if posted[charge.chargeID] != nil {
             let accepted = Received(
                 ChargeAccepted(

@@ -20,7 +20,8 @@ import Testing
 
     @Test("The cashier finds a pupil by his account number however its digits are grouped") func accountNumbers() async throws {
         try await Counter.story(canteen) { counter in
-            let (canteen, till) = (counter.canteen, try await counter.reader(counter.canteen.cashier, sections: ["till"]))
+            let canteen = counter.canteen
+            let till = try await counter.reader(counter.canteen.cashier, sections: ["till"])
             for typed in ["0270000001", "0270-000-001", "0 270 000 001", "№ 0270 000 001", "0270-000-009"] {
                 let page = try await till.get(
                     "/canteen/till?card=\(typed.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")")
@@ -32,8 +33,10 @@ import Testing
     @Test("Every field for a sum takes it with its unit", arguments: [("200 руб", Int64(20_000)), ("17.5 р", 1_750)])
     func sums(_ typed: String, _ kopecks: Int64) async throws {
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
-            let (school, day) = (canteen.school, canteen.today + 3)
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
+            let school = canteen.school
+            let day = canteen.today + 3
             #expect(try await cook.post("/canteen/kitchen/products", ["name": "Сок", "price": typed]).status == .seeOther)
             #expect(try await cook.post("/canteen/kitchen/lending", ["lend": typed]).status == .seeOther)
             #expect(try await cook.post(Self.meals, Self.lunch(on: day, ["price-0": typed])).status == .seeOther)
@@ -49,8 +52,11 @@ import Testing
 
     @Test("A cell of a dish is never cut or skipped: it is shown again with its reason, and nothing is saved") func dishes() async throws {
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
-            let (school, day, long) = (canteen.school, canteen.today + 3, String(repeating: "ы", count: 201))
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
+            let school = canteen.school
+            let day = canteen.today + 3
+            let long = String(repeating: "ы", count: 201)
             let cells = ["dish", "grams", "price", "kcal", "nutrients", "recipe", "allergens", "section"]
             // Also of a meal that somebody has taken off meanwhile.
             for (name, key) in cells.map({ ("\($0)-0", "") }) + [("kcal-0", "lunch|5-11 классы|")] {
@@ -69,7 +75,8 @@ import Testing
 
     @Test("An answer for the monitoring that is too long, or no day, is refused with all that was typed") func index() async throws {
         try await Counter.story(canteen) { counter in
-            let (cook, path) = (try await counter.reader(counter.canteen.cook, sections: ["menu"]), FederalPage.path)
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
+            let path = FederalPage.path
             let long = "https://school.example/" + String(repeating: "a", count: 300)
             let refused = try await cook.post("\(path)/index", ["C4": long, "approver": "Иванова", "valid": "осенью"])
             #expect(refused.status == .unprocessableContent)

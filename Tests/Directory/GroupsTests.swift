@@ -112,7 +112,11 @@ import Testing
 
     @Test("LS-3: whoever has left the class is in none of its subgroups, before Journal has said so; the days before stay")
     func leavers() async throws {
-        let (one, other, masha, egor, group) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let one = UUID.v7()
+        let other = UUID.v7()
+        let masha = UUID.v7()
+        let egor = UUID.v7()
+        let group = UUID.v7()
         let today = SchoolZone.moscow.day(of: Date())
         @Sendable func english(_ version: Int64, until: Day? = nil) -> GroupChanged {
             GroupChanged(

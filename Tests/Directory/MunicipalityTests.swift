@@ -17,7 +17,8 @@ import Testing
         for seed in 0..<5 as Range<UInt64> {
             var dice = SeededGenerator(seed: seed)
             var world = World(&dice)
-            let (official, municipality) = (dice.uuid(), dice.uuid())
+            let official = dice.uuid()
+            let municipality = dice.uuid()
             let roles = Role.ofMunicipalities.map { RoleHeld(schoolID: municipality, role: $0) }
             world.rights[official] = Entitlement.Rights(version: 1, roles: roles, children: [])
             let viewer = world.viewer(official, number: 1, isPupil: false)
@@ -54,7 +55,8 @@ import Testing
     @Test("a municipality is in no list of schools, and is the register of a school for as long as that lies in it") func lists()
         async throws
     {
-        let (town, school) = (UUID.v7(), UUID.v7())
+        let town = UUID.v7()
+        let school = UUID.v7()
         @Sendable func tell(_ id: UUID, _ version: Int64, in place: UUID? = nil) async throws {
             let event = SchoolChanged(
                 schoolID: id, version: version, name: id == town ? "Район" : "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [],

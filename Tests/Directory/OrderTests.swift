@@ -12,7 +12,8 @@ import Testing
     {
         let database = TestDatabase.current.database
         var dice = SeededGenerator(seed: seed)
-        let (mother, school) = (UUID.v7(), UUID.v7())
+        let mother = UUID.v7()
+        let school = UUID.v7()
         let children = (0..<4).map { _ in UUID.v7() }
         let named = children.shuffled(using: &dice)
         let viewer = Viewer(

@@ -93,7 +93,10 @@ import Testing
     }
 
     @Test("all that a family's page asks about its child takes three statements") func familyPage() async throws {
-        let (school, home, child, mother) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let school = UUID.v7()
+        let home = UUID.v7()
+        let child = UUID.v7()
+        let mother = UUID.v7()
         let viewer = Viewer(personID: mother, sessionID: .v7(), rightsNumber: 1, name: "")
         try await database.transaction { tx in
             let omsk = SchoolChanged(

@@ -40,7 +40,8 @@ import Testing
             (#""topics": [], "furtherTopics": ["remarks"], "isPrimary": false, "isLegal": false"#, true),
         ])
     func kept(fields: String, reads: Bool) async throws {
-        let (adult, child) = (UUID.v7(), UUID.v7())
+        let adult = UUID.v7()
+        let child = UUID.v7()
         let told = try grant(child, fields)
         #expect(told.topics.contains(.remarks) == reads)
         let rights = Told(RightsChanged(personID: adult, version: 1, roles: [], children: [told]))

@@ -44,7 +44,9 @@ import Testing
 
     @Test("A late or repeated calendar changes nothing, and a higher epoch outranks the version")
     func order() async throws {
-        let (database, school, monday) = (TestDatabase.current.database, school, try day("2026-11-23"))
+        let database = TestDatabase.current.database
+        let school = school
+        let monday = try day("2026-11-23")
         var answers: [String] = []
         for (epoch, version, isOff) in [(1, 5, true), (1, 4, false), (1, 5, false), (2, 1, false)] {
             let event = SchoolDaysChanged(schoolID: school, version: Int64(version), terms: [], daysOff: isOff ? [monday] : [])

@@ -12,7 +12,8 @@ import Testing
     }
 
     @Test("CE-4, CE-5, CE-6, CE-8: the autumn is bounded by the balance, the spring by the normative cost") func twoYears() throws {
-        let (autumn, spring) = (try price(from: "2026-08-20", balance: 333_333), try price(from: "2027-01-01", balance: 1_100_000))
+        let autumn = try price(from: "2026-08-20", balance: 333_333)
+        let spring = try price(from: "2027-01-01", balance: 1_100_000)
         #expect([autumn.from.iso, autumn.until.iso, spring.until.iso] == ["2026-09-01", "2026-12-31", "2027-05-31"])
         #expect([autumn.price, autumn.normativeCost, autumn.balanceLeft].map(\.kopecks) == [482_637, 386_109, 0])
         #expect(autumn.months.map(\.certificate.kopecks) == [81_969, 83_788, 83_788, 83_788])

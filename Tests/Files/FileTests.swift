@@ -67,7 +67,11 @@ private struct Shelf: Page {
     }
 
     private func story(_ tell: @escaping @Sendable (Visitor) async throws -> Void) async throws {
-        let (database, thing, person, key, keyID) = (database, thing, person, key, keyID)
+        let database = database
+        let thing = thing
+        let person = person
+        let key = key
+        let keyID = keyID
         try await database.transaction { tx in
             try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [], children: []))], in: tx)
             try Directory.apply(
@@ -163,7 +167,8 @@ private struct Shelf: Page {
     @Test("whoever is forgotten leaves no file behind") func forgotten() async throws {
         try await story { visitor in
             #expect(try await visitor.send([("a.txt", Data("a".utf8))]).status == .seeOther)
-            let (database, person) = (database, person)
+            let database = database
+            let person = person
             let book = KeptBook([AttachedFile.kept { _ in "select null::uuid" }])
             try await database.transaction { try book.forget(person, in: $0) }
             #expect(try await database.rows("select count(*) from attached_content", as: Int.self) == [0])

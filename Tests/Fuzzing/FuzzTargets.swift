@@ -47,7 +47,8 @@ enum FuzzTargets {
     /// The first line is the request's content type.
     static func multipart(_ input: Data) async {
         let type = input.prefix { $0 != UInt8(ascii: "\n") }
-        let (contentType, body) = (String(decoding: type, as: UTF8.self), Data(input.dropFirst(type.count + 1)))
+        let contentType = String(decoding: type, as: UTF8.self)
+        let body = Data(input.dropFirst(type.count + 1))
         _ = Multipart.beginning(body, contentType: contentType)
         guard let parts = try? Multipart(body, contentType: contentType).parts else { return }
         precondition(parts.count <= Multipart.mostParts && parts.reduce(0) { $0 + $1.content.count } <= body.count, "more than was sent")
@@ -76,7 +77,8 @@ enum FuzzTargets {
 
     /// A call of IronLogic, Sigur or ZKTeco. The bridge acknowledges what it has translated, so Access must be able to read all of that.
     static func controller(_ input: Data) async {
-        let (now, body) = (Date(timeIntervalSince1970: 1_795_000_000), Array(input))
+        let now = Date(timeIntervalSince1970: 1_795_000_000)
+        let body = Array(input)
         let device = BridgedDevice(name: "gate", passwordHash: "", settings: DeviceSettings(), direction: nil, zone: .moscow)
         var translations = [ZKTecoPush.attendance(body, from: device).translation]
         _ = (ZKTecoPush.returns(body), ZKTecoPush.userCount(in: String(decoding: body, as: UTF8.self)))

@@ -132,7 +132,8 @@ struct OtherOffice {
 
     private mutating func list(_ act: Act) -> String {
         let names = "surname,given_name,patronymic,gender"
-        var (head, rows) = ("", [String]())
+        var head = ""
+        var rows = [String]()
         for _ in 1...3 {
             let place = dice.chance(85) ? "other" : "demo"
             switch act {
@@ -152,7 +153,9 @@ struct OtherOffice {
     }
 
     private mutating func oneRoster() async throws -> Data {
-        let (pupil, parent, teacher) = (alias("pupil"), alias("guardian"), alias("staff"))
+        let pupil = alias("pupil")
+        let parent = alias("guardian")
+        let teacher = alias("staff")
         let users = [(pupil, "student", parent.id.text), (parent, "parent", ""), (teacher, "teacher", "")].map { person, role, agent in
             "\(person.id.text),\(role),\(person.name.given),\(person.name.surname),\(person.number),\(agent),07\n"
         }
@@ -189,7 +192,8 @@ struct OtherOffice {
     }
 
     private mutating func invite() async throws -> Bool {
-        let (pupil, before) = (anybody("pupil"), accounts.count)
+        let pupil = anybody("pupil")
+        let before = accounts.count
         for (address, person) in classes.map({ ("/identity/classes/\($0.text)", pupil) }) + [(path, anybody("staff"))] {
             let sheets = try await send(address + "/invitations", ["only": person.id.text]).body
             for code in sheets.matches(of: /sheet-number">([^<]+)/).map({ String($0.output.1) }) {
@@ -209,7 +213,8 @@ struct OtherOffice {
     }
 
     private mutating func order() async throws -> Bool {
-        let (pupil, today) = (anybody("pupil"), SchoolZone.moscow.day(of: Date()).iso)
+        let pupil = anybody("pupil")
+        let today = SchoolZone.moscow.day(of: Date()).iso
         let order = [
             "kind": pick([OrderKind.enrolment, .otherClass, .leaving]).rawValue, "pupil": pupil.id.text, "class": pick(classes).text,
             "namesake": pick(["other", pupil.id.text]), "order": "\(trail.count)", "signed": today, "effective": today,
@@ -220,7 +225,9 @@ struct OtherOffice {
 
     /// Each of her accounts asks to move a child into her school, and she confirms it.
     private mutating func transfer() async throws -> Bool {
-        let (child, target, outbox) = (anybody("pupil").id, pick(classes), school.outbox)
+        let child = anybody("pupil").id
+        let target = pick(classes)
+        let outbox = school.outbox
         for account in accounts {
             let wish = AskTransfer(childID: child, classID: target, by: account, now: Date())
             do {

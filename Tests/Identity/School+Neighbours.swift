@@ -35,7 +35,8 @@ extension School {
 
     /// A role that nobody has offered, as stored data may have it.
     func store(_ role: Role, of number: String, at code: String, ended: Bool = false) async throws {
-        let (person, place) = (try await id(number), try await place(coded: code))
+        let person = try await id(number)
+        let place = try await place(coded: code)
         try await database.transaction { transaction in
             try transaction.execute(
                 "insert into role_held (id, person_id, school_id, role, ended) values (\(UUID.v7()), \(person), \(place), \(role.rawValue), \(ended))"

@@ -47,7 +47,8 @@ import Testing
     }
 
     private func joinClub(_ title: String) async throws {
-        let (club, times) = (UUID.v7(), try #require(WeeklyTime.read("ср 15:00–15:45")))
+        let club = UUID.v7()
+        let times = try #require(WeeklyTime.read("ср 15:00–15:45"))
         let since = try day("2026-11-02")
         try await school.database.transaction { [school] tx in
             _ = try StudyGroups.found(club, .club, title, title, classes: [], school: school.school, in: tx)
@@ -109,7 +110,9 @@ import Testing
         try await write("2026-11-20", 3, "Биология", "§ 13")
         try await write("2026-11-20", 4, "История", "§ 5")
         try await write("2026-11-23", 2, "Биология", nil)
-        let (monday, wednesday, friday) = (try day("2026-11-16"), try day("2026-11-25"), try day("2026-11-27"))
+        let monday = try day("2026-11-16")
+        let wednesday = try day("2026-11-25")
+        let friday = try day("2026-11-27")
         let spans = [monday...(monday + 6), wednesday...wednesday, friday...friday]
         let together = try await due(during: spans)
         var apart: [[String]] = []

@@ -109,7 +109,8 @@ import Testing
                 ]
                 for (path, form) in forms { #expect(try await director.post(path, form).status.code == status, "\(path)") }
             }
-            let (teacher, schoolClass) = (NameIndex.Name(kind: .teacher, text: "Иванова"), NameIndex.Name(kind: .schoolClass, text: "7-й"))
+            let teacher = NameIndex.Name(kind: .teacher, text: "Иванова")
+            let schoolClass = NameIndex.Name(kind: .schoolClass, text: "7-й")
             let names = try await school.database.transaction { [school, other] tx -> NameIndex in
                 try NameIndex.say([teacher: other.head.text, schoolClass: other.schoolClass.text], school: school.school, in: tx)
                 return try NameIndex(school.school, in: tx)

@@ -23,7 +23,8 @@ import Testing
         routes += try await Self.routes(of: JournalService.self)
         routes += try await Self.routes(of: NotifierService.self)
         let check = AddressCheck(routes: Set(routes))
-        let (swift, templates) = (try Self.files(ending: ".swift"), try Self.files(ending: ".mustache"))
+        let swift = try Self.files(ending: ".swift")
+        let templates = try Self.files(ending: ".mustache")
         #expect(swift.count > 500 && templates.count > 200)
         // The export of a child's data puts the addresses of his files together in its statement, from a beginning that is no route.
         let inStatement = "«/journal/children/{}/» is put together by hand"

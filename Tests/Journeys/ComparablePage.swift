@@ -31,7 +31,8 @@ enum ComparablePage {
 
 @Suite struct ComparablePageTests {
     @Test("only the clock, the address's identifiers and the cache's name are left out of a page") func leftOut() {
-        let (asked, other) = (UUID().uuidString.lowercased(), UUID().uuidString.lowercased())
+        let asked = UUID().uuidString.lowercased()
+        let other = UUID().uuidString.lowercased()
         let page = #"<body data-pocket="a1" id="b">9:05, 14:30; счёт 3:2 \#(asked) \#(other):"#
         #expect(ComparablePage.text(of: page, at: "/children/\(asked)/diary") == #"<body id="b">, ; счёт 3:2 - \#(other):"#)
         let aroundMidnight = ["Данные на 30 сентября, 23:59.", "Данные на 1 октября, 0:00."]

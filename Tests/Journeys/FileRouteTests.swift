@@ -58,7 +58,8 @@ import Testing
         _ = try await World.OfJournal.settle(school.world, in: database)
         try await school.teach(in: database)
         let world = school.world
-        let (card, book) = ("/journal/children/\(world.child.text)/results.pdf", "/journal/classes/\(world.ownClass.text)/book.pdf")
+        let card = "/journal/children/\(world.child.text)/results.pdf"
+        let book = "/journal/classes/\(world.ownClass.text)/book.pdf"
         let pages = Routes.address("/journal/groups/{group}/register.pdf", world.ownClass, query: ["subject": "Алгебра"])
         let requests: [(HTTPRequest.Method, String, String, HTTPResponse.Status)] = [
             (.get, card, "mother", .ok), (.get, book, "mother", .notFound), (.head, card, "staff", .ok), (.get, card, "staff", .ok),

@@ -187,7 +187,9 @@ extension ForgottenJourneyTests {
     private static let signature = "П. Б. Исчезаев"
 
     private static func live(_ people: People, _ six: SixServices) async throws {
-        let (journal, access, ledger) = (six.member("journal"), six.member("access"), six.member("ledger"))
+        let journal = six.member("journal")
+        let access = six.member("access")
+        let ledger = six.member("ledger")
         try await learn(people, journal)
         try await pass(people, access)
         try await six.member("notifier").database.transaction { try correspond(people, in: $0) }

@@ -172,7 +172,8 @@ struct FormedSchool: Sendable {
             ]
             guard lists.allSatisfy(\.bad.isEmpty) else { throw Unacceptable("\(lists)") }
         }
-        let (school, now) = (school, Self.now)
+        let school = school
+        let now = Self.now
         /// A list that is brought by a command.
         func command(
             _ name: String, _ kind: TableKind, _ tables: [SQL],

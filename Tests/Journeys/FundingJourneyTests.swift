@@ -40,7 +40,8 @@ import Testing
                 try tx.execute("insert into certificate_terms (register_id, year, nominal) values (\(school), \(today.year + 1), 1000000)")
                 try WhenKeeperDecides(command: activation, now: Date()).react(in: tx, ledger.outbox)
             }
-            let (programme, first) = (UUID.v7(), try #require(Day(year: today.year + 1, month: 2, day: 1)))
+            let programme = UUID.v7()
+            let first = try #require(Day(year: today.year + 1, month: 2, day: 1))
             try await journal.database.transaction { tx in
                 try Directory.apply(places, in: tx)
                 try tx.execute("insert into organisation (id, is_open) values (\(palace), true)")
@@ -104,7 +105,8 @@ import Testing
     @Test("CE-7, CE-12: the place waits while Ledger or Journal is away; a yes enrols, and a refusal overtakes a reserve")
     func eachAway() async throws {
         try await SixServices.with(hears: { ["ledger.funding", "journal.funding", "journal.certificates"].contains($0) }) { six in
-            let (story, part) = (Story(six: six), Money(roubles: 800))
+            let story = Story(six: six)
+            let part = Money(roubles: 800)
             try await story.open()
 
             // Journal goes away after it has asked, and the family withdraws before Journal hears that the money is reserved.

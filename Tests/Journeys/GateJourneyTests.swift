@@ -33,7 +33,9 @@ import Testing
     @Test("BY-13: «пришла в школу» is on the mother's telephone within two seconds of the gate") func arrivals() async throws {
         let server = try await PushServer()
         try await SixServices.with(hears: { $0.hasSuffix(".directory") || $0 == "notifier.feed" }) { six in
-            let (identity, access, notifier) = (six.member("identity"), six.member("access"), six.member("notifier"))
+            let identity = six.member("identity")
+            let access = six.member("access")
+            let notifier = six.member("notifier")
             _ = try await ImportRoster(roster: try Roster(files: Self.files), isComplete: false, batch: 50).run(
                 identity.database, identity.outbox)
             let today = SchoolZone.moscow.day(of: Date())

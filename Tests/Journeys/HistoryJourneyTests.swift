@@ -38,9 +38,10 @@ import Testing
         arguments: [Rhythm.daily, .weekly])
     func history(rhythm: Rhythm) async throws {
         try await SixServices.with(hears: { $0.hasSuffix(".directory") || $0 == "notifier.feed" }) { six in
-            let (identity, journal, access, notifier) = (
-                six.member("identity"), six.member("journal"), six.member("access"), six.member("notifier")
-            )
+            let identity = six.member("identity")
+            let journal = six.member("journal")
+            let access = six.member("access")
+            let notifier = six.member("notifier")
             _ = try await ImportRoster(roster: try Roster(files: Self.files), isComplete: false, batch: 50).run(
                 identity.database, identity.outbox)
             for member in [journal, access, notifier] {
@@ -55,7 +56,8 @@ import Testing
                 try await journal.database.rows("select id, school_id from directory_pupil", as: UUID.self, UUID.self).first)
 
             // Both days are school days, whatever the date is; yesterday is within the time of which a first letter tells.
-            let (zone, now) = (SchoolZone.moscow, Date())
+            let zone = SchoolZone.moscow
+            let now = Date()
             let today = zone.day(of: now)
             let yesterday = today - 1
             let lists = """

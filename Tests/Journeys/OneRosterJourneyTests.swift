@@ -158,7 +158,8 @@ import Testing
                 from written, directory_pupil p where p.roster_number in ('P1', 'P2', 'X1')
                 """)
 
-            let (bare, whole) = (try await old.export(withMarks: false), try await old.export(withMarks: true))
+            let bare = try await old.export(withMarks: false)
+            let whole = try await old.export(withMarks: true)
             let counts = try await readByFrictionless(whole)
             for count in ["users=71", "roles=71", "courses=2", "classes=3", "enrollments=59", "lineItems=1", "results=2", "absent=11"] {
                 #expect(counts.split(whereSeparator: \.isWhitespace).contains(Substring(count)), "\(count) in \(counts)")

@@ -35,7 +35,8 @@ extension KeptReading {
 
     @Test("Notifier: messages, appeals and letters are in the file of whose they are", .database(NotifierService.migrations))
     func notifier() async throws {
-        let (world, book) = (world, Notifier.WhatIsKept.book)
+        let world = world
+        let book = Notifier.WhatIsKept.book
         try await world.settle(in: database)
         try await database.transaction { tx in
             let sent = try tx.putMessage("mark-sent", from: world.child, to: world.classmate)
@@ -72,13 +73,16 @@ extension KeptReading {
 
     @Test("Journal: files on notes are the parents', tests the pupil's", .database(JournalService.migrations))
     func journal() async throws {
-        let (world, book) = (world, Journal.WhatIsKept.book)
+        let world = world
+        let book = Journal.WhatIsKept.book
         try await world.settle(in: database)
         try await database.transaction { tx in
             try tx.putFile("mark-certificate", on: try tx.putNote("mark-note", of: world.child, by: world.father), by: world.father)
             let others = try tx.putNote("mark-other", of: world.classmate, by: world.otherMother)
             try tx.putFile("mark-strange", on: others, by: world.otherMother)
-            let (achievement, quiz, assigned) = (UUID.v7(), UUID.v7(), UUID.v7())
+            let achievement = UUID.v7()
+            let quiz = UUID.v7()
+            let assigned = UUID.v7()
             try tx.execute(
                 """
                 insert into achievement (id, person_id, school_id, section_id, title, day, added_by, added_by_name, added_at)

@@ -35,16 +35,20 @@ import Testing
     /// Writes, corrects and takes back words of both kinds through Journal, and gives what the others were told.
     private func write(_ seed: Int, _ world: World, in database: Database) async throws -> Words {
         var dice = SeededGenerator(seed: seed)
-        let (outbox, teacher, now) = (Outbox(service: "journal"), UUID.v7(), Date())
+        let outbox = Outbox(service: "journal")
+        let teacher = UUID.v7()
+        let now = Date()
         let today = SchoolZone.moscow.day(of: now)
         // The first one stays as it is, so that there is something to find.
         for step in 0...6 {
             let isSecret = step == 0 || Bool.random(using: &dice)
-            let (id, word) = (UUID.v7(), isSecret ? Self.secret : "Открытое")
+            let id = UUID.v7()
+            let word = isSecret ? Self.secret : "Открытое"
             let writing = WriteRemark(
                 id: id, school: world.school, person: world.child, day: today, subject: nil, text: "\(word) \(seed) \(step)",
                 isForParentsOnly: isSecret, by: teacher, byName: "А. М. Ветрова")
-            let (isCorrected, isTakenBack) = (step > 0 && Bool.random(using: &dice), step > 0 && Bool.random(using: &dice))
+            let isCorrected = step > 0 && Bool.random(using: &dice)
+            let isTakenBack = step > 0 && Bool.random(using: &dice)
             try await database.transaction { tx in
                 try writing.run(at: now, in: tx, outbox: outbox)
                 if isCorrected {
@@ -77,7 +81,8 @@ import Testing
 
     @Test("Journal: every page, export and file", .database(JournalService.migrations), arguments: Seeds.of(0..<3))
     func journal(seed: Int) async throws {
-        let (world, database) = (World(), TestDatabase.current.database)
+        let world = World()
+        let database = TestDatabase.current.database
         try await world.settle(in: database)
         let things = try await World.OfJournal.settle(world, in: database)
         _ = try await write(seed, world, in: database)
@@ -89,7 +94,8 @@ import Testing
 
     @Test("Notifier: feed, day, letters and alerts", .database(NotifierService.migrations), arguments: Seeds.of(0..<3))
     func notifier(seed: Int) async throws {
-        let (world, database) = (World(), TestDatabase.current.database)
+        let world = World()
+        let database = TestDatabase.current.database
         try await world.settle(in: database)
         let things = try await World.OfNotifier.settle(world, in: database)
         let words = try await TestDatabase.with(JournalService.migrations) { journal in
@@ -151,12 +157,12 @@ import Testing
     private func walk<S: SchoolService>(_ service: S.Type, _ world: World, _ things: @escaping StrangerTests.Things) async throws -> Int {
         let parts = try await S.parts(database: TestDatabase.current.database)
         let book = S.routes(parts)
-        let (pupil, mother) = (
-            try await world.token(world.child, isPupil: true), try await world.token(world.mother, kids: [world.child])
-        )
+        let pupil = try await world.token(world.child, isPupil: true)
+        let mother = try await world.token(world.mother, kids: [world.child])
         let secret = Self.secret
         return try await Application(router: try S.router(parts)).test(.router) { client in
-            var (opened, found) = (0, 0)
+            var opened = 0
+            var found = 0
             for route in book.routes where route.method == .get {
                 guard case .permitted = route.door, case .answer = route.act else { continue }
                 let known = things(route.path).merging(

@@ -55,7 +55,9 @@ extension TopicSecrecyTests {
 
     @Test("Notifier: pages, alerts and both letters", .database(NotifierService.migrations)) func notifier() async throws {
         let walk = TopicWalk()
-        let (world, database, now) = (walk.world, walk.database, Date())
+        let world = walk.world
+        let database = walk.database
+        let now = Date()
         try await walk.settle()
         let things = try await World.OfNotifier.settle(world, in: database)
         let notices = Self.notices(walk, at: now)

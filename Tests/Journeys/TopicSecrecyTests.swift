@@ -20,7 +20,9 @@ import Testing
 @Suite("A topic opens its own data and no other") struct TopicSecrecyTests {
     @Test("Journal", .database(JournalService.migrations)) func journal() async throws {
         let walk = TopicWalk()
-        let (world, today, club) = (walk.world, walk.today, UUID.v7())
+        let world = walk.world
+        let today = walk.today
+        let club = UUID.v7()
         try await walk.settle()
         let things = try await World.OfJournal.settle(world, in: walk.database)
         try await walk.database.transaction { tx in
@@ -104,7 +106,9 @@ import Testing
 
     @Test("Ledger", .database(LedgerService.migrations)) func ledger() async throws {
         let walk = TopicWalk()
-        let (world, today, now) = (walk.world, walk.today, Date())
+        let world = walk.world
+        let today = walk.today
+        let now = Date()
         try await walk.settle()
         let things = try await World.OfLedger.settle(world, in: walk.database)
         // The subsidy pays a part of the first; the second is refused.

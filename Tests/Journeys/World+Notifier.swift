@@ -39,7 +39,8 @@ extension World {
                 values (\(announcement), \(world.school), \(UUID.v7()), 'Секретина', 'Тайнова', \([Audience(.staff, world.school).key]), false, now(),
                     \(SchoolZone.moscow.day(of: Date()) + 1))
                 """)
-            let (news, event) = (UUID.v7(), UUID.v7())
+            let news = UUID.v7()
+            let event = UUID.v7()
             try await database.execute(
                 """
                 insert into news_story (id, publisher_id, publisher_kind, publisher_name, school_id, written_by, title, body, published_at)
@@ -50,7 +51,8 @@ extension World {
                 insert into school_event (id, school_id, written_by, title, body, place, people, begins_at, ends_at)
                 values (\(event), \(world.school), \(UUID.v7()), 'Концерт', '', 'Зал', 'Для всех', now(), now() + interval '1 hour')
                 """)
-            let (message, file) = (UUID.v7(), UUID.v7())
+            let message = UUID.v7()
+            let file = UUID.v7()
             try await database.transaction { tx in
                 try tx.execute(
                     """
@@ -69,7 +71,8 @@ extension World {
                     """)
                 try tx.execute("insert into attached_content (file_id, content) values (\(file), 'x')")
             }
-            let (appeal, entry) = (UUID.v7(), UUID.v7())
+            let appeal = UUID.v7()
+            let entry = UUID.v7()
             try await database.transaction { tx in
                 try tx.execute(
                     """

@@ -32,7 +32,8 @@ extension Transaction {
 
     /// - Returns: the answer.
     func putAppeal(_ text: String, answer: String, by writer: UUID, to worker: UUID, at school: UUID) throws -> UUID {
-        let (appeal, answered) = (UUID.v7(), UUID.v7())
+        let appeal = UUID.v7()
+        let answered = UUID.v7()
         try execute(
             """
             insert into appeal (id, school_id, written_by, addressee, subject, asked_at, due_on, seen_at)

@@ -16,7 +16,8 @@ import Testing
     }
 
     @Test("sums that do not fit are counted with, and are not possible") func sums() {
-        let (most, least) = (Money(kopecks: .max), Money(kopecks: .min))
+        let most = Money(kopecks: .max)
+        let least = Money(kopecks: .min)
         let results: [Money] = [most + most, least + least, most - least, least - most, -least, least.absolute, most * -3, least * -3]
         #expect(results == [most, least, most, least, most, most, least, most])
         #expect(!most.isPossible && !least.isPossible && !Money(roubles: .max).isPossible)

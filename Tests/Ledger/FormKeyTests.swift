@@ -15,9 +15,11 @@ import Testing
     func tokens() async throws {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school
-            let (path, mother) = ("/ledger/children/\(school.masha.text)/transfers", try await cabinet.mother())
+            let path = "/ledger/children/\(school.masha.text)/transfers"
+            let mother = try await cabinet.mother()
             try await school.topUp(school.masha, 500)
-            let (old, new) = (UUID.v7(), UUID.derived(from: .v7(), "what another school's books will post"))
+            let old = UUID.v7()
+            let new = UUID.derived(from: .v7(), "what another school's books will post")
             let before = TransferInFamily(id: old, from: school.masha, to: school.egor, amount: .roubles(10), by: school.mother)
             try await school.database.transaction { try before.run(in: $0, school.outbox, at: school.now) }
             for token in [old, new, old, new] {

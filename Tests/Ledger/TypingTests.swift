@@ -38,7 +38,9 @@ import Testing
 
     /// Masha's mother pays by card.
     private static func pay(_ amount: String, _ cabinet: Cabinet, _ emulator: Emulator) async throws -> CardPayment {
-        let (school, mother, token) = (cabinet.school, try await cabinet.mother(), UUID.v7())
+        let school = cabinet.school
+        let mother = try await cabinet.mother()
+        let token = UUID.v7()
         _ = try await mother.post("/ledger/children/\(school.masha.text)/top-up", ["id": token.text, "amount": amount, "fee": "0"])
         let key = FormKey.made(of: token, at: school.school)
         let payment = try #require(try await school.database.read { try $0.cardPayment(.id(key)) })
@@ -50,7 +52,8 @@ import Testing
 
     @Test("An account is found by its number however the digits are grouped, and no other with it") func accountNumbers() async throws {
         try await story { cabinet, emulator in
-            let (school, accountant) = (cabinet.school, try await cabinet.accountant())
+            let school = cabinet.school
+            let accountant = try await cabinet.accountant()
             let payment = try await Self.pay("100", cabinet, emulator)
             for (place, typed) in (Self.spellings + ["I44F2EUE1", "i44f2eue1", "Ш44А2УГУ1", "I44F2ЕUЕ1"]).enumerated() {
                 let code = Self.query(typed)
@@ -72,7 +75,8 @@ import Testing
     @Test("A certificate with its digits in groups is the one that is entered already, in the form and in a list")
     func certificateNumbers() async throws {
         try await story { cabinet, _ in
-            let (school, accountant) = (cabinet.school, try await cabinet.accountant())
+            let school = cabinet.school
+            let accountant = try await cabinet.accountant()
             #expect(try await accountant.post("/ledger/subsidies", Self.subsidy).status == .seeOther)
             let again = try await accountant.post("/ledger/subsidies", Self.subsidy.merging(["certificate": "1577-720-574"]) { $1 })
             #expect(again.status == .unprocessableContent && again.body.contains("По этой справке у ребёнка уже есть дотация."))
@@ -91,9 +95,12 @@ import Testing
     @Test("Every field for a sum takes it with its unit", arguments: [("200 руб", Int64(20_000)), ("17.5 р", 1_750)])
     func sums(_ typed: String, _ kopecks: Int64) async throws {
         try await story { cabinet, emulator in
-            let (school, sum) = (cabinet.school, Money(kopecks: kopecks))
-            let (mother, accountant) = (try await cabinet.mother(), try await cabinet.accountant())
-            let (home, office) = ("/ledger/children/\(school.masha.text)", "/ledger/schools/\(school.school.text)")
+            let school = cabinet.school
+            let sum = Money(kopecks: kopecks)
+            let mother = try await cabinet.mother()
+            let accountant = try await cabinet.accountant()
+            let home = "/ledger/children/\(school.masha.text)"
+            let office = "/ledger/schools/\(school.school.text)"
             @discardableResult
             func send(_ reader: Browser, _ path: String, _ form: [String: String]) async throws -> String {
                 let seen = try await reader.post(path, form)

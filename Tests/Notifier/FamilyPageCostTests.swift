@@ -59,10 +59,14 @@ import Testing
     @Test("no page of a family makes more than 15 statements, and a school's address book as few") func budgets() async throws {
         let school = TalkingSchool(seed: 3500)
         try await school.story { browsers in
-            let (person, child) = (try await motherOfTwo(in: school), school.pupil(0))
-            let (mother, pupil) = (try await browsers.of(person), try await browsers.of(child))
-            let (teacher, head) = (try await browsers.of(school.person(.classTeacher)), try await browsers.of(school.person(.director)))
-            let (parents, pupils) = (Audience(.guardians, school.classes[0].id), Audience(.pupils, school.classes[0].id))
+            let person = try await motherOfTwo(in: school)
+            let child = school.pupil(0)
+            let mother = try await browsers.of(person)
+            let pupil = try await browsers.of(child)
+            let teacher = try await browsers.of(school.person(.classTeacher))
+            let head = try await browsers.of(school.person(.director))
+            let parents = Audience(.guardians, school.classes[0].id)
+            let pupils = Audience(.pupils, school.classes[0].id)
             let message = try await write([("to", parents.key), ("to", pupils.key)], by: teacher)
             let ofChild = try await write([("to", Recipient(Audience(.guardians, child.id), person.id).key)], by: pupil)
             let answer = try await write([("answers", try id(of: message).text)], by: mother)
@@ -109,7 +113,8 @@ import Testing
             let both = [try await browsers.of(school.person(.classTeacher)), try await browsers.of(school.mother(0))]
             var ids = [try id(of: await write([("to", Audience(.guardians, school.classes[0].id).key)], by: both[0]))]
             for turn in 1...4 { ids.append(try id(of: await write([("answers", ids[turn - 1].text)], by: both[turn % 2]))) }
-            let (box, last) = (Mailbox(owner: school.mother(0).id), ids[4])
+            let box = Mailbox(owner: school.mother(0).id)
+            let last = ids[4]
             func earlier(limit: Int) async throws -> [UUID] {
                 try await school.database.read { tx in
                     guard let message = try box.message(last, in: tx) else { return [] }

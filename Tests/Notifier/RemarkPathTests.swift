@@ -52,7 +52,9 @@ import Web
         var notices: [Notice] = []
         for number in 0..<12 {
             guard let child = pupils.randomElement(using: &dice)?.id else { return }
-            let (id, isSecret, day) = (dice.uuid(), dice.chance(60), SchoolZone.moscow.day(of: noon))
+            let id = dice.uuid()
+            let isSecret = dice.chance(60)
+            let day = SchoolZone.moscow.day(of: noon)
             for version in 1...(dice.chance(30) ? 2 : 1) {
                 notices.append(
                     isSecret
@@ -103,7 +105,8 @@ import Web
             let sender = SendAlerts(
                 database: school.database, pages: parts.pages, publicAddress: "https://school.test", logger: parts.logger)
             _ = try await sender.send(at: noon.addingTimeInterval(300))
-            let (catalogue, later) = (parts.pages.catalogue, noon.addingTimeInterval(300))
+            let catalogue = parts.pages.catalogue
+            let later = noon.addingTimeInterval(300)
             #expect(try await school.database.transaction { try ComposePings(catalogue: catalogue).compose(at: later, in: $0) } > 0)
 
             let pupils = Set(school.people.filter(\.isPupil).map(\.id))

@@ -61,7 +61,8 @@ struct TalkingSchool: Sendable {
         }
         schools = [dice.uuid(), dice.uuid()]
         var classes: [(school: UUID, id: UUID, name: ClassName)] = []
-        var (clubs, lessons): ([GroupChanged], [GroupChanged]) = ([], [])
+        var clubs: [GroupChanged] = []
+        var lessons: [GroupChanged] = []
         for school in schools {
             let teachers = (1...2).map { _ in add("Учитель") { $0.roles = [RoleHeld(schoolID: school, role: .subjectTeacher)] } }
             let coach = add("Тренер") { $0.roles = [RoleHeld(schoolID: school, role: .subjectTeacher)] }
@@ -82,7 +83,8 @@ struct TalkingSchool: Sendable {
                     pupils.append(child)
                     _ = add("Мама") { $0.children = [(child, true, false)] }
                     if dice.chance(60) {
-                        let (hasMessages, isOver) = (dice.chance(50), dice.chance(30))
+                        let hasMessages = dice.chance(50)
+                        let isOver = dice.chance(30)
                         _ = add("Тётя") { $0.children = [(child, hasMessages, isOver)] }
                     }
                 }

@@ -76,7 +76,8 @@ import Testing
     func letters(_ applied: [Int]) async throws {
         try await story { [self] browsers in
             for index in applied { try await apply(at: index, browsers) }
-            let (pages, today) = (try await school.parts().pages, school.today)
+            let pages = try await school.parts().pages
+            let today = school.today
             let noon = SchoolZone.moscow.date(today, TimeOfDay(hour: 12, minute: 0) ?? .midnight)
             let notices = children.enumerated().map { index, child in
                 Notice(
@@ -167,8 +168,10 @@ import Testing
         async throws
     {
         try await story { [self] browsers in
-            let (teacher, schoolClass) = (school.person(.subjectTeacher), school.classes[0].id)
-            let (his, hers) = (try await browsers.of(teacher), try await browsers.of(mother))
+            let teacher = school.person(.subjectTeacher)
+            let schoolClass = school.classes[0].id
+            let his = try await browsers.of(teacher)
+            let hers = try await browsers.of(mother)
             let rights = RightsChanged(
                 personID: teacher.id, version: 2, roles: [RoleHeld(schoolID: school.schools[1], role: .subjectTeacher)], children: [])
             for isHere in [true, false] {

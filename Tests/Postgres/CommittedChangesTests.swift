@@ -24,8 +24,10 @@ import Testing
 
     @Test("of two copies both hear of a change, whoever waits for another thing does not, and nobody hears twice")
     func copies() async throws {
-        let (one, other) = (CommittedChanges(channel: channel), CommittedChanges(channel: channel))
-        let (thing, stranger) = (UUID.v7(), UUID.v7())
+        let one = CommittedChanges(channel: channel)
+        let other = CommittedChanges(channel: channel)
+        let thing = UUID.v7()
+        let stranger = UUID.v7()
         let (here, first) = counting(one.changes(of: thing))
         let (there, second) = counting(other.changes(of: thing))
         let (never, third) = counting(other.changes(of: stranger))

@@ -50,10 +50,12 @@ import Testing
     @Test("when one deadline passes, the other connections leave the silent server too, and try the next host first")
     func failover() async throws {
         let port = try await port
-        let (primary, standby) = (try Cable(to: port), try Cable(to: port))
+        let primary = try Cable(to: port)
+        let standby = try Cable(to: port)
         defer { for cable in [primary, standby] { cable.close() } }
         let hosts = "host=127.0.0.1,127.0.0.1 port=\(primary.port),\(standby.port)"
-        let (busy, idle) = (open(hosts), open(hosts, timeout: .seconds(600)))
+        let busy = open(hosts)
+        let idle = open(hosts, timeout: .seconds(600))
         try await busy.execute("select 1")
         try await idle.execute("select 1")
         var notifications = idle.listen("bells").makeAsyncIterator()
@@ -94,7 +96,9 @@ import Testing
     }
 
     @Test("hosts keep their addresses and ports when their order changes") func order() {
-        let (one, two, three) = ("one.\(UUID())", "two.\(UUID())", "three.\(UUID())")
+        let one = "one.\(UUID())"
+        let two = "two.\(UUID())"
+        let three = "three.\(UUID())"
         let given = ["host": "\(one),\(two),\(three)", "hostaddr": "10.0.0.1,10.0.0.2,10.0.0.3", "port": "5432"]
         #expect(ServerOrder.sorted(given) == given)
         ServerOrder.noteSilent(Server(host: one, port: "5432"))

@@ -146,7 +146,8 @@ import Testing
     @Test("a role that owns the database and may create roles makes a service's, and is no superuser")
     func administrator() async throws {
         let suffix = String(UUID().uuidString.lowercased().filter { $0.isLetter }.prefix(8))
-        let (keeper, service) = ("keeper_\(suffix)", "bell_\(suffix)")
+        let keeper = "keeper_\(suffix)"
+        let service = "bell_\(suffix)"
         try await database.transaction { tx in
             try tx.script(
                 """

@@ -72,7 +72,8 @@ private let things = [
     }
 
     @Test("a read does not see what is committed meanwhile, so memory and server agree") func oneSnapshot() async throws {
-        let (begun, written) = (AsyncStream.makeStream(of: Void.self), DispatchSemaphore(value: 0))
+        let begun = AsyncStream.makeStream(of: Void.self)
+        let written = DispatchSemaphore(value: 0)
         async let counts = database.read { tx in
             let before = try tx.first("select count(*) from thing", as: Int.self)
             begun.continuation.yield()

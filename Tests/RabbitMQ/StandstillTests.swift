@@ -61,7 +61,8 @@ extension PrivateNodeTests {
             let node = try await PrivateNode.shared.value
             var configuration = try node.configuration()
             configuration.connectTimeout = .seconds(1)
-            let (channel, queue) = (BrokerChannel(configuration), "slowly-made")
+            let channel = BrokerChannel(configuration)
+            let queue = "slowly-made"
             _ = try await persistently(within: .seconds(60)) { try await channel.state(ofQueue: "unrouted") }
             try await node.freeze()
             async let made: Void = channel.declare(Topology(exchanges: [], queues: [.init(queue)], bindings: []))

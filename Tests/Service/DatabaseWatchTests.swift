@@ -219,7 +219,8 @@ private struct Copy {
     func lateAndDeadCopies() async throws {
         let database = TestDatabase.current.database
         try await Copy.prepare(database)
-        let (early, late) = (try await Copy(database), try await Copy(database))
+        let early = try await Copy(database)
+        let late = try await Copy(database)
         for copy in [early, late] { try await copy.look() }
         // A snapshot of the disk was rolled back: the timeline is the same.
         try await database.execute("update database_heartbeat set beat = beat - 1")

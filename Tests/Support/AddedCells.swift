@@ -26,12 +26,14 @@ public enum AddedCells {
 
     /// - Returns: the changed book, what was added, and the words of which any shows that it was noticed.
     private static func add(to sample: SampleBook, seed: Int) -> (book: SampleBook, what: String, signs: [String]) {
-        var (book, random) = (sample, SeededGenerator(seed: seed))
+        var book = sample
+        var random = SeededGenerator(seed: seed)
         let word = "Щуп" + (0..<4).map { _ in ["а", "ко", "ми", "ру", "зе"][random.below(5)] }.joined()
         let index = random.below(book.sheets.count)
         var sheet = book.sheets[index]
         let width = max(1, sheet.rows.map(\.count).max() ?? 0)
-        let (last, column) = (sheet.rows.count, random.below(width))
+        let last = sheet.rows.count
+        let column = random.below(width)
         func put(_ text: String, row: Int, column: Int) {
             while sheet.rows.count <= row { sheet.rows.append([]) }
             while sheet.rows[row].count <= column { sheet.rows[row].append("") }

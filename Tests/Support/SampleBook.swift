@@ -62,9 +62,11 @@ public struct SampleBook: Sendable {
     /// A ZIP archive without compression.
     public static func zip(_ parts: [(name: String, text: String)]) -> Data {
         func number(_ value: Int, _ size: Int) -> [UInt8] { (0..<size).map { UInt8(truncatingIfNeeded: value >> (8 * $0)) } }
-        var (body, directory): ([UInt8], [UInt8]) = ([], [])
+        var body: [UInt8] = []
+        var directory: [UInt8] = []
         for part in parts {
-            let (name, content) = (Array(part.name.utf8), Array(part.text.utf8))
+            let name = Array(part.name.utf8)
+            let content = Array(part.text.utf8)
             var sum: UInt32 = ~0
             for byte in content { sum = sums[Int(UInt8(truncatingIfNeeded: sum) ^ byte)] ^ (sum >> 8) }
             let sizes = [number(Int(~sum), 4), number(content.count, 4), number(content.count, 4), number(name.count, 4)]

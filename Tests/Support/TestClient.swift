@@ -65,7 +65,8 @@ public struct NotServed: Error {}
 extension Application {
     /// Lets a test ask the application.
     public func test<Value>(_ way: TestWay, _ ask: (TestClient) async throws -> Value) async throws -> Value {
-        let (responder, logger) = (responder, logger)
+        let responder = responder
+        let logger = logger
         func client(port: Int?) -> TestClient {
             TestClient(port: port) { request in
                 var logger = logger

@@ -37,7 +37,8 @@ import Testing
     }
 
     @Test("Rows with struck-through text are read and named, unless their sheet is not read") func struck() throws {
-        let (cell, run) = ("<c s=\"1\" t=\"str\"><v>Щи</v></c>", "<r><rPr><strike/></rPr><t>Сок</t></r>")
+        let cell = "<c s=\"1\" t=\"str\"><v>Щи</v></c>"
+        let run = "<r><rPr><strike/></rPr><t>Сок</t></r>"
         let rows = ["Блюдо;Цена", "Суп;<c s=\"1\"/>", cell, "<c t=\"s\"><v>1</v></c>", "<c t=\"inlineStr\"><is>\(run)</is></c>", "Чай"]
         let book = SampleBook([.init("Обед", rows.joined(separator: "\n")), .init("Архив", cell)])
         let styles = """

@@ -31,7 +31,9 @@ struct Disguise {
         if random.chance(30) { header = header.map { $0.uppercased() } }
         encoding = one(of: ["utf8", "mark", "decomposed", "utf16", "utf16le", "utf16be", "1251", "koi8", "dos"])
         // The oldest tables have no «».
-        let (day, schoolClass, gender) = (random.below(6), random.below(["koi8", "dos"].contains(encoding) ? 4 : 6), random.below(3))
+        let day = random.below(6)
+        let schoolClass = random.below(["koi8", "dos"].contains(encoding) ? 4 : 6)
+        let gender = random.below(3)
         steps += ["header \(header)", "day \(day)", "class \(schoolClass)"]
         var rows = pupils.enumerated().map { index, pupil in
             ["\(index + 1)", pupil.number]
@@ -88,10 +90,12 @@ struct Disguise {
         defer { iconv_close(converter) }
         var source = Array(text.utf8CString.dropLast())
         var target = [CChar](repeating: 0, count: source.count + 1)
-        var (left, room) = (source.count, target.count)
+        var left = source.count
+        var room = target.count
         let done = source.withUnsafeMutableBufferPointer { source in
             target.withUnsafeMutableBufferPointer { target in
-                var (from, to) = (source.baseAddress, target.baseAddress)
+                var from = source.baseAddress
+                var to = target.baseAddress
                 return iconv(converter, &from, &left, &to, &room)
             }
         }
@@ -115,7 +119,8 @@ struct Disguise {
     }
 
     private static func write(_ name: ClassName, _ way: Int) -> String {
-        let (grade, letter) = ("\(name.grade)", name.letter)
+        let grade = "\(name.grade)"
+        let letter = name.letter
         return [
             grade + letter, "\(grade)-\(letter)", "\(grade) \"\(letter)\"", "\(grade)\(letter.lowercased()) класс",
             "\(grade)\u{a0}«\(letter)»",

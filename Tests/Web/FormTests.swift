@@ -43,7 +43,12 @@ private final class Clubs: Sendable {
     private let made = Count()
 
     private func withClient(_ body: @escaping @Sendable (TestClient) async throws -> Void) async throws {
-        let (key, keyID, school, director, teacher, made) = (key, keyID, school, director, teacher, made)
+        let key = key
+        let keyID = keyID
+        let school = school
+        let director = director
+        let teacher = teacher
+        let made = made
         try await database.transaction { tx in
             try Directory.apply(
                 [
@@ -132,7 +137,8 @@ private final class Clubs: Sendable {
     @Test(
         "a browser fetches a refused form as a page of its own, as often as it likes; nobody else can, and a program is answered directly")
     func refused() async throws {
-        let (own, other) = (try await cookie(of: director), try await cookie(of: teacher))
+        let own = try await cookie(of: director)
+        let other = try await cookie(of: teacher)
         let database = database
         try await withClient { client in
             let sent = try await post(client, "/test/limit", "limit=%D0%BC%D0%BD%D0%BE%D0%B3%D0%BE-17", own)
@@ -161,7 +167,8 @@ private final class Clubs: Sendable {
 
     @Test("a program names what it made by its token; the same token of another hides nothing and opens nothing") func tokens() async throws
     {
-        let (own, other) = (try await cookie(of: director), try await cookie(of: teacher))
+        let own = try await cookie(of: director)
+        let other = try await cookie(of: teacher)
         try await withClient { client in
             func send(_ path: String, _ body: String, _ cookie: String) async throws -> String? {
                 try await post(client, path, body, cookie, byBrowser: false).headers[.location]
@@ -214,7 +221,8 @@ private final class Clubs: Sendable {
         "a form that makes something does it once, pressed twice at once or sent again after Back; another wish is done, a refused one may come again"
     )
     func once() async throws {
-        let (own, other) = (try await cookie(of: director), try await cookie(of: teacher))
+        let own = try await cookie(of: director)
+        let other = try await cookie(of: teacher)
         let made = made
         try await withClient { client in
             let together = try await withThrowingTaskGroup(of: String?.self) { group in
@@ -248,7 +256,8 @@ private final class Clubs: Sendable {
         func tidy(_ text: String) -> String { text.trimmingCharacters(in: .whitespaces) }
         for _ in 1...6 {
             if Bool.random(using: &dice) { stands = words.randomElement(using: &dice) ?? "" }
-            let (typed, was) = (form["f"]?[0] ?? "", form["was"]?[0] ?? "")
+            let typed = form["f"]?[0] ?? ""
+            let was = form["was"]?[0] ?? ""
             switch Form(values: form).edit(of: "f", was: "was", choice: "take", now: stands) {
             case .nothing:
                 #expect(tidy(typed) == tidy(was) || tidy(typed) == tidy(stands) || form["take"]?.last == "theirs")

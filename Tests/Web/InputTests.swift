@@ -85,7 +85,8 @@ private struct OutingInputs: Inputs {
             let files = Array(repeating: FormFile(name: "справка.pdf", content: Data([1])), count: count)
             return FormRenderer(for: visit, typed: Form(values: [:], files: ["photo": files]), errors: errors).field(inputs.photo).wrong
         }
-        let (elsewhere, own) = (FieldErrors(inputs.title, "Нет."), FieldErrors(inputs.photo, "Велик."))
+        let elsewhere = FieldErrors(inputs.title, "Нет.")
+        let own = FieldErrors(inputs.photo, "Велик.")
         #expect(said(files: 0, elsewhere) == nil)
         #expect(said(files: 1, elsewhere) == "Приложите файл ещё раз: браузер его не запомнил.")
         #expect(said(files: 1, own) == "Велик.")
@@ -167,7 +168,8 @@ private struct OutingInputs: Inputs {
         #expect(fresh.field(inputs.price, Money(kopecks: 1750)) == .money("price", "Price", value: "17,50"))
         #expect(fresh.field(inputs.title) == .text("title", "Title", autocomplete: "off", most: 10, isRequired: true))
         #expect(fresh.field(inputs.kind).value == "trip")
-        let (one, other) = (UUID(), UUID())
+        let one = UUID()
+        let other = UUID()
         let typed = Form(values: ["price": ["много"], "teacher": [other.uuidString], "key": ["secret"]])
         let again = FormRenderer(for: visit, typed: typed, errors: FieldErrors(inputs.price, "Нет."))
         #expect(again.field(inputs.price, Money(kopecks: 1750)) == .money("price", "Price", value: "много", wrong: "Нет."))

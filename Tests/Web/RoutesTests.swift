@@ -6,7 +6,8 @@ import Web
 @Suite("Addresses of routes") struct RoutesTests {
     @Test("values fill the parameters in order, and a query leaves out what is nil") func filled() throws {
         let child = UUID.v7()
-        let (week, subject) = (Day("2026-11-16"), nil as String?)
+        let week = Day("2026-11-16")
+        let subject = nil as String?
         #expect(
             Routes.address("/a/{child}/b/{number}.csv", child, 7, query: ["subject": subject, "week": week, "page": 2], fragment: "day-3")
                 == "/a/\(child.text)/b/7.csv?week=2026-11-16&page=2#day-3")

@@ -15,7 +15,8 @@ import Testing
     private let vera = UUID()
 
     @Test("Whoever asks for much lets in between all who came after him") func fair() async throws {
-        let (turns, order) = (Turns(places: 1, maximumWaiting: 9, patience: .seconds(600)), Order())
+        let turns = Turns(places: 1, maximumWaiting: 9, patience: .seconds(600))
+        let order = Order()
         try await turns.begin(anna)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (index, account) in [anna, anna, boris, boris, vera].enumerated() {

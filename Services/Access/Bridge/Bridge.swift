@@ -35,7 +35,8 @@ struct Bridge: Sendable {
 
     func respond(to request: Request, peer: String) async -> Response {
         let call = BridgeCall(request, peer: peer, options: options, now: clock())
-        var (make, reply) = ("none", BridgeReply(.notFound))
+        var make = "none"
+        var reply = BridgeReply(.notFound)
         do {
             switch (request.method, call.path) {
             case (.post, "/ironlogic"):

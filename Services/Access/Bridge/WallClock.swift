@@ -21,7 +21,8 @@ struct WallClock: Sendable, Equatable {
     }
 
     init(_ moment: Date, in zone: SchoolZone) {
-        let (today, minutes) = (zone.day(of: moment), zone.timeOfDay(of: moment).minutes)
+        let today = zone.day(of: moment)
+        let minutes = zone.timeOfDay(of: moment).minutes
         let parts = [minutes / 60, minutes % 60, Int(moment.timeIntervalSince1970) % 60].map { $0 < 10 ? "0\($0)" : "\($0)" }
         text = "\(today.iso) \(parts.joined(separator: ":"))"
         day = today

@@ -99,7 +99,8 @@ struct CardFormat: Codable, Sendable, Equatable {
 
     /// The bits between even parity over their first half and odd parity over the second.
     private static func frame(_ value: UInt64, bits: Int) -> UInt64 {
-        let (first, second) = (value >> (bits / 2), value & mask(of: bits / 2))
+        let first = value >> (bits / 2)
+        let second = value & mask(of: bits / 2)
         return UInt64(first.nonzeroBitCount % 2) << (bits + 1) | value << 1 | UInt64(1 - second.nonzeroBitCount % 2)
     }
 

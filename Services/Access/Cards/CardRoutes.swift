@@ -12,7 +12,8 @@ struct CardRoutes {
     let parts: Parts
 
     func add(to book: inout RouteBook) {
-        let (database, outbox) = (parts.database, parts.outbox)
+        let database = parts.database
+        let outbox = parts.outbox
         family(&book, database, outbox)
         school(&book, database)
         child(&book, database, outbox)
@@ -45,7 +46,8 @@ struct CardRoutes {
     }
 
     private func child(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (form, child) = (CardForm(database: database, outbox: outbox), RouteSubject.child(parameter: "child"))
+        let form = CardForm(database: database, outbox: outbox)
+        let child = RouteSubject.child(parameter: "child")
         book.page("/access/children/{child}/cards", .manageCards, about: child, inputs: CardsPage.done) {
             try await CardsPage(for: $0, database)
         }
@@ -58,7 +60,8 @@ struct CardRoutes {
     }
 
     private func temporary(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (form, school) = (TemporaryCardsForm(database: database, outbox: outbox), RouteSubject.school(parameter: "school"))
+        let form = TemporaryCardsForm(database: database, outbox: outbox)
+        let school = RouteSubject.school(parameter: "school")
         let ofSpare = RouteSubject.resolved { visit, tx in try SpareCard.school(of: visit.uuid("spare"), in: tx).map(Subject.school) }
         let path = "/access/schools/{school}/temporary-cards"
         book.page(path, .manageCards, about: school, inputs: TemporaryCardsPage.label) { try await TemporaryCardsPage(for: $0, database) }

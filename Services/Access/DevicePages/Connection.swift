@@ -81,7 +81,8 @@ struct Connection: Encodable, Sendable, Equatable {
     }
 
     private mutating func describeBridge(_ device: Device, _ password: String?, _ bridge: String?, _ visit: Visit) {
-        let (settings, base) = (device.settings, bridge ?? "http://" + visit.tr("BRIDGE:PORT"))
+        let settings = device.settings
+        let base = bridge ?? "http://" + visit.tr("BRIDGE:PORT")
         if bridge == nil {
             notes.append(visit.tr("This server runs no bridge. Write the address of the bridge that runs beside the gates."))
         }

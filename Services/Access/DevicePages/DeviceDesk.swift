@@ -18,7 +18,8 @@ struct DeviceDesk {
     let users: BrokerUsers?
 
     func add(to book: inout RouteBook) {
-        let (desk, school) = (self, RouteSubject.school(parameter: "school"))
+        let desk = self
+        let school = RouteSubject.school(parameter: "school")
         let device = RouteSubject.resolved { visit, tx in try Device.school(of: visit.uuid("device"), in: tx).map(Subject.school) }
         book.get("/access/devices", .manageDevices, about: .anySchool) { visit in
             let schools = try await desk.database.read { try Directory.schools(of: visit.viewer, .manageDevices, in: $0) }
@@ -45,7 +46,8 @@ struct DeviceDesk {
 
     /// A refused device is answered with the page, also to a client that asks for JSON.
     private func register(_ visit: Visit) async throws -> Answer {
-        let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
+        let school = try visit.uuid("school")
+        let sent = try await visit.formReader()
         do {
             let new = try Self.inputs.read(sent, of: try sent.read(Self.inputs.make))
             let register = RegisterDevice(
@@ -60,7 +62,8 @@ struct DeviceDesk {
     }
 
     private func change(_ visit: Visit) async throws -> Answer {
-        let (id, sent) = (try visit.uuid("device"), try await visit.formReader())
+        let id = try visit.uuid("device")
+        let sent = try await visit.formReader()
         guard let known = try await database.read({ try Device.device(id, in: $0) }), !known.isEnded else { throw Problem.notFound }
         let new = try Self.inputs.read(sent, of: known.settings.make)
         let change = ChangeDevice(

@@ -89,7 +89,8 @@ struct DeviceInputs: Inputs {
     ///   - device: nil for a new one.
     ///   - others: the devices of its school.
     func shown(_ device: Device?, of make: DeviceMake, among others: [Device], in form: FormRenderer) -> Shown {
-        let (visit, settings) = (form.visit, device?.settings ?? DeviceSettings(make: make))
+        let visit = form.visit
+        let settings = device?.settings ?? DeviceSettings(make: make)
         let renaming = device == nil ? nil : visit.tr("After a change of its name the device must be set up anew; its password stays.")
         let ways: [(Direction?, String)] = [(.entered, visit.tr("in only")), (.left, visit.tr("out only"))]
         var fields = [

@@ -45,7 +45,8 @@ extension DevicePage {
     init(
         for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), password: String? = nil, notice: String? = nil
     ) async throws {
-        let (id, now) = (try visit.uuid("device"), visit.now)
+        let id = try visit.uuid("device")
+        let now = visit.now
         let sent = try await FormRenderer(for: visit, errors: errors)
         // When the reader's form comes back, the settings show what is stored.
         let form = errors[ReaderForm.number] == nil ? sent : FormRenderer(for: visit, typed: nil)

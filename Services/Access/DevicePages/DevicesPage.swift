@@ -60,7 +60,8 @@ extension DevicesPage {
     init(for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), credentials: RegisterDevice.Credentials? = nil)
         async throws
     {
-        let (school, now) = (try visit.uuid("school"), visit.now)
+        let school = try visit.uuid("school")
+        let now = visit.now
         let form = try await FormRenderer(for: visit, errors: errors)
         let (all, health, mayLoadCards) = try await desk.database.read { tx in
             (

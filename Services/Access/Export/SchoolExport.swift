@@ -15,7 +15,9 @@ struct SchoolExport: Sendable {
     let database: Database
 
     func answer(_ visit: Visit) async throws -> Answer {
-        let (id, asked, name) = (try visit.uuid("school"), visit.query(Self.year), "access-\(visit.today.iso)")
+        let id = try visit.uuid("school")
+        let asked = visit.query(Self.year)
+        let name = "access-\(visit.today.iso)"
         guard visit.method != .head else { return .zipFile(Data(), name: name) }
         let zip = try ZipWriter()
         try await database.read { tx in

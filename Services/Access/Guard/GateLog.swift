@@ -55,7 +55,8 @@ struct GateLog: Sendable {
         var wanted: SQL = "t.school_id = \(school)"
         if let day { wanted = "\(wanted) and t.day = \(day)" }
         if let device { wanted = "\(wanted) and t.device_id = \(device)" }
-        var (passages, refusals) = (wanted, wanted)
+        var passages = wanted
+        var refusals = wanted
         if let search {
             let people = search.people.map(\.id)
             let cards = try refusedCards(among: search.numbers, where: wanted, in: tx)
@@ -108,7 +109,8 @@ struct GateLog: Sendable {
         let people = try Reader.these(Array(Set(entries.compactMap(\.person))), at: school, in: tx)
         let isGuard = try Directory.decide(visit.viewer, .watchGate, about: .school(school), on: visit.today, in: tx) == .allowed
         return entries.map { entry in
-            let (person, day) = (entry.person.flatMap { people[$0] }, visit.zone.day(of: entry.occurredAt))
+            let person = entry.person.flatMap { people[$0] }
+            let day = visit.zone.day(of: entry.occurredAt)
             let direction: String? = entry.direction == .entered ? visit.tr("way in") : entry.direction == .left ? visit.tr("way out") : nil
             var address: String? = Routes.address("/access/schools/{school}/passages/{passage}", school, entry.id)
             if entry.reason != nil {

@@ -34,7 +34,8 @@ extension GateLogPage {
     static let pageSize = 30
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, search) = (try visit.uuid("school"), Search(Self.query.who, for: visit))
+        let school = try visit.uuid("school")
+        let search = Search(Self.query.who, for: visit)
         var errors = FieldErrors()
         let asked: Day? = visit.queryReader.read(Self.query.day, noting: &errors)
         let typed = search.text ?? ""

@@ -38,7 +38,8 @@ struct GuardDesk: Encodable, Sendable {
 
 extension GuardDesk {
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, typed) = (try visit.uuid("school"), visit.query(Self.who) ?? "")
+        let school = try visit.uuid("school")
+        let typed = visit.query(Self.who) ?? ""
         // A live page is drawn long after its request.
         let now = max(visit.now, Date())
         let log = GateLog(school: school, day: visit.zone.day(of: now))

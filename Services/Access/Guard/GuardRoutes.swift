@@ -9,7 +9,9 @@ struct GuardRoutes {
     let parts: Parts
 
     func add(to book: inout RouteBook) {
-        let (database, pages, school) = (parts.database, parts.pages, RouteSubject.school(parameter: "school"))
+        let database = parts.database
+        let pages = parts.pages
+        let school = RouteSubject.school(parameter: "school")
         lead("/access/inside", .seeWhoIsInside, in: &book) { Routes.address("/access/schools/{school}/inside", $0) }
         lead("/access/visitor-desk", .watchGate, in: &book) { Routes.address("/access/schools/{school}/visitors", $0) }
         lead("/access/by-hand", .watchGate, in: &book) { Routes.address("/access/schools/{school}/by-hand", $0) }

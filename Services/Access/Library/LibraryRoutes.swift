@@ -13,7 +13,8 @@ struct LibraryRoutes {
     let parts: Parts
 
     func add(to book: inout RouteBook) {
-        let (database, outbox) = (parts.database, parts.outbox)
+        let database = parts.database
+        let outbox = parts.outbox
         family(&book, database, outbox)
         catalogue(&book, database)
         counter(&book, database, outbox)
@@ -64,7 +65,8 @@ struct LibraryRoutes {
 
     private func counter(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let school = RouteSubject.school(parameter: "school")
-        let (form, rules) = (CounterForm(database: database, outbox: outbox), RulesForm(database: database))
+        let form = CounterForm(database: database, outbox: outbox)
+        let rules = RulesForm(database: database)
         let ofLoan = RouteSubject.resolved { visit, tx in try Loan.school(of: visit.uuid("loan"), in: tx).map(Subject.school) }
         book.get("/access/library-counter", .keepLibrary, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .keepLibrary, in: $0) }

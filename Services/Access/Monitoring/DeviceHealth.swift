@@ -44,7 +44,8 @@ struct DeviceHealth: Sendable, Equatable {
         ) { row -> (UUID, DeviceHealth) in
             let (heardAt, since): (Date?, Date?) = try (row["heard_at"], row["silent_since"])
             let fault = try row["fault", as: String?.self].flatMap(DeviceMessage.Fault.init(rawValue:))
-            let (id, isSilent): (UUID, Bool) = (try row["id"], since.map { (heardAt ?? $0) <= $0 } ?? false)
+            let id: UUID = try row["id"]
+            let isSilent: Bool = since.map { (heardAt ?? $0) <= $0 } ?? false
             return (id, DeviceHealth(heardAt: heardAt, isSilent: isSilent, fault: fault, isListBehind: behind.contains(id)))
         }
         return Dictionary(rows) { first, _ in first }

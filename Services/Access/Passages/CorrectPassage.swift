@@ -33,7 +33,8 @@ struct CorrectPassage: Sendable {
         let person = try stored(in: tx).personID
         _ = try Presence.locked(of: [person], in: tx)
         // Read again: a batch of readings may have held the person.
-        let (was, zone) = (try stored(in: tx), try Directory.zone(of: school, in: tx))
+        let was = try stored(in: tx)
+        let zone = try Directory.zone(of: school, in: tx)
         var next = was
         switch change {
         case .takeBack: next.isEnded = true

@@ -87,7 +87,8 @@ struct JudgedReading {
     /// Finds whose each was, with one statement for all cards.
     static func findHolders(_ all: inout [JudgedReading], in tx: borrowing Transaction) throws {
         try findUsers(&all, in: tx)
-        var (asked, questions): ([Int], [PastCards.Question]) = ([], [])
+        var asked: [Int] = []
+        var questions: [PastCards.Question] = []
         for (index, one) in all.enumerated() where one.person == nil {
             guard let number = one.number else {
                 all[index].reason = one.reading.user == nil ? .unreadable : .unknownCard

@@ -32,7 +32,8 @@ extension ListDoor {
         var bad = table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
         var listed: [(line: Int, user: String, whose: ImportCards.Whose)] = []
         for row in table.rows {
-            let (number, name) = (row["person_number"], row["person_name"])
+            let number = row["person_number"]
+            let name = row["person_name"]
             if row["user"].isEmpty || number.isEmpty && name.isEmpty {
                 bad.append(.init(line: row.line, why: Sentence("Write the number in the terminal, and whose it is.")))
             } else if number.isEmpty, let why = row.refusal(of: "class") {
@@ -77,7 +78,9 @@ extension ListDoor {
         let log = TerminalLog(table.rows.map { ($0.line, [$0["user"], $0["time"], "", $0["direction"]]) })
         let read = log.readings(
             of: device, whose: { people[TerminalUser.key($0)] }, listed: try log.listUsers(at: device, in: tx), in: zone, at: context.now)
-        var (passages, repeats, touches) = (0, 0, 0)
+        var passages = 0
+        var repeats = 0
+        var touches = 0
         for start in stride(from: 0, to: read.arrivals.count, by: 500) {
             let some = Array(read.arrivals[start..<min(start + 500, read.arrivals.count)])
             let result = try RecordReadings(arrivals: some, today: zone.day(of: context.now)).run(in: tx, outbox: outbox)

@@ -25,8 +25,12 @@ struct PassageForm {
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (school, passage, reader) = (try visit.uuid("school"), try visit.uuid("passage"), try await visit.formReader())
-        let (inputs, outbox, now) = (Self.inputs, outbox, visit.now)
+        let school = try visit.uuid("school")
+        let passage = try visit.uuid("passage")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
+        let outbox = outbox
+        let now = visit.now
         let change: CorrectPassage.Change
         if try reader.read(inputs.takeBack) {
             change = .takeBack
@@ -49,7 +53,9 @@ struct PassageForm {
     }
 
     func add(to book: inout RouteBook) {
-        let (form, database, school) = (self, database, RouteSubject.school(parameter: "school"))
+        let form = self
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
         let path = "/access/schools/{school}/passages/{passage}"
         book.page(path, .watchGate, about: school, inputs: PassagePage.done) { try await PassagePage(for: $0, database) }
         book.form(path, .watchGate, about: school, inputs: Self.inputs, again: { try await PassagePage(for: $0, database, errors: $1) }) {

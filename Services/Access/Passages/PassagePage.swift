@@ -43,10 +43,12 @@ extension PassagePage {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("passage"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("passage")
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { try Read(passage: id, at: school, in: $0) }
-        let (passage, format) = (read.passage, visit.format)
+        let passage = read.passage
+        let format = visit.format
         func said(_ direction: Direction?, _ time: Date) -> String {
             direction == .left ? visit.tr("exit at %@", format.time(time)) : visit.tr("entry at %@", format.time(time))
         }
@@ -68,7 +70,8 @@ extension PassagePage {
         time = form.field(PassageForm.inputs.time, visit.zone.timeOfDay(of: passage.occurredAt))
         reason = form.field(PassageForm.inputs.reason)
         corrections = read.corrections.enumerated().reversed().map { place, one in
-            let (was, now) = (said(one.wasDirection, one.wasAt), said(one.direction, one.occurredAt))
+            let was = said(one.wasDirection, one.wasAt)
+            let now = said(one.direction, one.occurredAt)
             let change =
                 if one.isTakenBack {
                     visit.tr("Taken back: %@", was)

@@ -26,7 +26,8 @@ struct SettlePassages {
     /// Says that something about a person is new at a moment.
     mutating func add(_ person: UUID, at time: Date) {
         // The database rounds a time.
-        let (from, until) = (time - 1, time + 1)
+        let from = time - 1
+        let until = time + 1
         spans[person] = spans[person].map { min($0.lowerBound, from)...max($0.upperBound, until) } ?? from...until
     }
 
@@ -41,7 +42,9 @@ struct SettlePassages {
     /// - Returns: the passages that there were not before.
     @discardableResult
     func run(in tx: borrowing Transaction, outbox: Outbox) throws -> [Passage] {
-        var (spans, way, added) = (spans, WayThrough(zones: zones), [Passage]())
+        var spans = spans
+        var way = WayThrough(zones: zones)
+        var added = [Passage]()
         var (present, guards) = try Presence.locked(of: Set(spans.keys), in: tx)
         while !spans.isEmpty {
             let stretches = try Stretch.all(spans, in: tx)
@@ -72,7 +75,9 @@ struct SettlePassages {
         let before = stretch.before.flatMap { one in
             one.direction.map { WayThrough.Step(schoolID: one.schoolID, direction: $0, time: one.occurredAt) }
         }
-        var (last, left, isDifferent) = (stretch.before, stretch.passages, false)
+        var last = stretch.before
+        var left = stretch.passages
+        var isDifferent = false
         for crossing in way.crossings(of: stretch.touches, after: before) {
             let stored = left.removeValue(forKey: crossing.named.id)
             let isRuled = crossing.named.ruling != nil
@@ -109,7 +114,8 @@ struct SettlePassages {
     }
 
     private static func passage(_ crossing: WayThrough.Crossing, of person: UUID, _ places: [UUID: String], _ way: WayThrough) -> Passage {
-        let (first, step) = (crossing.touches[0], crossing.step)
+        let first = crossing.touches[0]
+        let step = crossing.step
         return Passage(
             id: crossing.named.id, personID: person, schoolID: first.schoolID, deviceID: first.deviceID, direction: step.direction,
             occurredAt: step.time, receivedAt: first.receivedAt, day: way.zone(of: first.schoolID).day(of: step.time),

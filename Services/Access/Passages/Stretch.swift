@@ -90,7 +90,8 @@ struct Stretch {
         let positions = Dictionary(touches.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { first, _ in first })
         for passage in stored.sorted(by: { ($0.occurredAt, $0.id) < ($1.occurredAt, $1.id) }) {
             guard let direction = passage.direction else { continue }
-            let (time, correction) = (passage.occurredAt, corrections[passage.id])
+            let time = passage.occurredAt
+            let correction = corrections[passage.id]
             if !passage.isEnded, time < reach.lowerBound { before = passage }
             if !passage.isEnded, time > reach.upperBound, after == nil { after = passage }
             let ruling = Touch.Ruling(

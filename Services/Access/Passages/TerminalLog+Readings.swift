@@ -22,7 +22,9 @@ extension TerminalLog {
         of device: Device, whose people: (String) -> UUID?, listed: Set<String>, in zone: SchoolZone, movedBy moveDays: Int = 0,
         from first: Day = Day(daysSince1970: 0), until last: Day = Day(daysSince1970: 60_000), at now: Date
     ) -> (arrivals: [RecordReadings.Arrival], strangers: [Mark], ahead: [Mark]) {
-        var (arrivals, strangers, ahead): ([RecordReadings.Arrival], [Mark], [Mark]) = ([], [], [])
+        var arrivals: [RecordReadings.Arrival] = []
+        var strangers: [Mark] = []
+        var ahead: [Mark] = []
         for mark in marks {
             let day = mark.day.adding(days: moveDays)
             guard first <= day, day <= last else { continue }

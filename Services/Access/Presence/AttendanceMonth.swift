@@ -51,7 +51,8 @@ extension AttendanceMonth {
     static func text(_ day: Day) -> String { String(day.iso.prefix(7)) }
 
     static func days(around day: Day) -> ClosedRange<Day> {
-        let (first, later) = (day - (day.day - 1), day - (day.day - 1) + 31)
+        let first = day - (day.day - 1)
+        let later = day - (day.day - 1) + 31
         return first...(later - later.day)
     }
 
@@ -83,7 +84,9 @@ extension AttendanceMonth {
         for visit: Visit,
         address: (_ week: Day?, _ month: Day, _ fragment: String) -> String
     ) {
-        let (first, today, part) = (days.lowerBound, visit.today, "month-\(child.id.text)")
+        let first = days.lowerBound
+        let today = visit.today
+        let part = "month-\(child.id.text)"
         let own = times.filter { days.contains($0.key) }.values
         let name = visit.format.month(first, thisYear: today.year)
         let title = name.prefix(1).uppercased() + name.dropFirst()

@@ -21,7 +21,10 @@ struct ByHandForm {
     let outbox: Outbox
 
     func write(_ visit: Visit) async throws -> Answer {
-        let (school, reader, now, outbox) = (try visit.uuid("school"), try await visit.formReader(), visit.now, outbox)
+        let school = try visit.uuid("school")
+        let reader = try await visit.formReader()
+        let now = visit.now
+        let outbox = outbox
         // All three are the page's own: nobody types them.
         guard let (person, way, earlier) = try? reader.read(Self.inputs.person, Self.inputs.way, Self.inputs.at) else {
             throw Problem.badRequest
@@ -39,7 +42,9 @@ struct ByHandForm {
     }
 
     func add(to book: inout RouteBook) {
-        let (form, database, school) = (self, database, RouteSubject.school(parameter: "school"))
+        let form = self
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
         let path = "/access/schools/{school}/by-hand"
         book.page(path, .watchGate, about: school, inputs: ByHandPage.query) { try await ByHandPage(for: $0, database) }
         book.post(path, .watchGate, about: school, inputs: Self.inputs) { try await form.write($0) }

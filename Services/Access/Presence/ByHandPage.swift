@@ -49,7 +49,9 @@ extension ByHandPage {
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
         let search = Search(Self.query.who, for: visit)
-        let (asked, today, last) = (search.text ?? "", visit.today, visit.query(Self.query.person))
+        let asked = search.text ?? ""
+        let today = visit.today
+        let last = visit.query(Self.query.person)
         let read = try await database.read { tx in
             (
                 found: asked.isEmpty ? nil : try Reader.find(asked, at: school, in: tx),
@@ -76,7 +78,8 @@ extension ByHandPage {
         who = search.field(nothingFound: refusal)
         time = FormRenderer(for: visit, typed: visit.queryReader.form, errors: errors).field(Self.query.at)
         at = earlier?.iso
-        let (into, out) = (Way(value: "entered", title: visit.tr("Let in")), Way(value: "left", title: visit.tr("Goes out")))
+        let into = Way(value: "entered", title: visit.tr("Let in"))
+        let out = Way(value: "left", title: visit.tr("Goes out"))
         let shown = errors.messages.isEmpty ? here : []
         found = shown.map { person -> Somebody in
             let since = read.inside[person.id]

@@ -24,7 +24,8 @@ struct TimeAtSchool: Sendable, Equatable {
     /// - Parameter passages: oldest first.
     static func byDay(_ passages: [Passage], _ way: WayThrough, at now: Date) -> [Day: TimeAtSchool] {
         var days: [Day: TimeAtSchool] = [:]
-        var (entry, last): (Passage?, Passage?) = (nil, nil)
+        var entry: Passage? = nil
+        var last: Passage? = nil
         func stays(_ entry: Passage, at time: Date) -> Bool { time < way.endOfStay(begunAt: entry.occurredAt, at: entry.schoolID) }
         for passage in passages where passage.direction != nil {
             defer { last = passage }

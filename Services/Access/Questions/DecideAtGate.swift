@@ -32,7 +32,8 @@ struct DecideAtGate: Sendable {
     func decide(in tx: borrowing Transaction) throws -> Decision {
         let school = device.schoolID
         let zone = try Directory.zone(of: school, in: tx)
-        let (day, number) = (zone.day(of: now), number)
+        let day = zone.day(of: now)
+        let number = number
         var facts = GateVerdict.Facts(isFire: try FireMode.isOn(school: school, in: tx), direction: direction)
         if facts.isFire { return Decision(verdict: GateVerdict(facts), day: day) }
         let admission = try number.map { try Admission.of($0, at: school, on: day, in: tx) } ?? .refused(.unreadable, nil)

@@ -99,7 +99,8 @@ private struct Whereabouts {
     /// - Parameter isPast: presence knows only the newest passage of each, so for a past moment his last passage before it decides.
     init(at school: SchoolRecord, until moment: Date, isPast: Bool, in tx: borrowing Transaction) throws {
         // A gate's clock may be a little ahead of ours, and its passage has happened all the same.
-        let (day, until) = (school.zone.day(of: moment), isPast ? moment : moment + 3600)
+        let day = school.zone.day(of: moment)
+        let until = isPast ? moment : moment + 3600
         let last = try tx.rows(
             """
             select distinct on (person_id) person_id, direction = 'left', occurred_at from passage

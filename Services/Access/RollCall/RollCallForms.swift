@@ -42,7 +42,8 @@ struct RollCallForms {
     }
 
     func tick(_ visit: Visit) async throws -> Answer {
-        let (start, reader) = (try visit.uuid("call"), visit.viewer.personID)
+        let start = try visit.uuid("call")
+        let reader = visit.viewer.personID
         let (out, back, name) = try await visit.formReader().read(Self.ticks.out, Self.ticks.back, Self.ticks.name)
         try await database.transaction { tx in
             let own = try Directory.workplaces(of: visit.viewer, .callRoll, in: tx)

@@ -57,7 +57,8 @@ extension RollCallResultPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let read = try await database.read { try Self.read(for: visit, in: $0) }
-        let (call, format) = (read.call, Format(visit.language, zone: read.school.zone))
+        let call = read.call
+        let format = Format(visit.language, zone: read.school.zone)
         let ticked = Dictionary(read.ticks.map { ($0.person, $0) }, uniquingKeysWith: { first, _ in first })
         func group(_ id: String, _ name: String, _ people: [Somebody]) -> Group? {
             people.isEmpty ? nil : Group(id: id, name: name, count: people.count, people: people)

@@ -19,7 +19,10 @@ struct AnnounceForm {
     }
 
     func announce(_ visit: Visit) async throws -> Answer {
-        let (reader, viewer, now, id) = (try await visit.formReader(), visit.viewer, visit.now, UUID.v7(at: visit.now))
+        let reader = try await visit.formReader()
+        let viewer = visit.viewer
+        let now = visit.now
+        let id = UUID.v7(at: visit.now)
         let chosen: UUID? = reader[Self.school]
         let school = try await database.transaction { tx -> UUID in
             let schools = try Self.schools(of: viewer, in: tx)
@@ -35,7 +38,10 @@ struct AnnounceForm {
 
     /// Cancels an announcement. Somebody else's visitor is not found.
     func cancel(_ visit: Visit) async throws -> Answer {
-        let (id, viewer, today, now) = (try visit.uuid("visitor"), visit.viewer, visit.today, visit.now)
+        let id = try visit.uuid("visitor")
+        let viewer = visit.viewer
+        let today = visit.today
+        let now = visit.now
         let school = try await database.transaction { tx -> UUID in
             guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx) else {
                 throw Problem.notFound

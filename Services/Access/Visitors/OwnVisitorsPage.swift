@@ -47,7 +47,8 @@ extension OwnVisitorsPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (viewer, today) = (visit.viewer, visit.today)
+        let viewer = visit.viewer
+        let today = visit.today
         let read = try await database.read { tx in
             let schools = try AnnounceForm.schools(of: viewer, in: tx)
             return (
@@ -78,7 +79,8 @@ extension OwnVisitorsPage {
 
 extension OwnVisitorsPage.Asked {
     fileprivate init(_ form: FormRenderer) {
-        let (visit, inputs) = (form.visit, AnnounceForm.inputs)
+        let visit = form.visit
+        let inputs = AnnounceForm.inputs
         name = form.field(inputs.name, hint: visit.tr("Surname, name and patronymic"))
         host = form.field(inputs.host, hint: visit.tr("Leave it empty when he comes to you."))
         purpose = form.field(inputs.purpose)

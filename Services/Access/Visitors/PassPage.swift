@@ -22,7 +22,9 @@ struct PassPage: Page {
 
 extension PassPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (id, viewer, today) = (try visit.uuid("visitor"), visit.viewer, visit.today)
+        let id = try visit.uuid("visitor")
+        let viewer = visit.viewer
+        let today = visit.today
         let read = try await database.read { tx -> (visitor: Visitor, school: String, host: PersonName?) in
             guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx), !visitor.isCancelled
             else { throw Problem.notFound }

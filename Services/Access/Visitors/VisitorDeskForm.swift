@@ -21,7 +21,9 @@ struct VisitorDeskForm {
 
     /// Somebody stands there whom nobody has announced: he is written down and let in at once, and his host is told.
     func write(_ visit: Visit) async throws -> Answer {
-        let (school, reader, id) = (try visit.uuid("school"), try await visit.formReader(), UUID.v7(at: visit.now))
+        let school = try visit.uuid("school")
+        let reader = try await visit.formReader()
+        let id = UUID.v7(at: visit.now)
         let admit = admit(id, visit)
         let outcome = try await database.transaction { tx -> AdmitVisitor.Outcome in
             let facts = try Self.inputs.facts(in: reader, own: nil, among: Hosts(at: school, in: tx))
@@ -33,7 +35,9 @@ struct VisitorDeskForm {
 
     /// A pass is held to the reader, or a name is typed.
     func touch(_ visit: Visit) async throws -> Answer {
-        let (school, typed, today) = (try visit.uuid("school"), try await visit.formReader().read(Self.pass), visit.today)
+        let school = try visit.uuid("school")
+        let typed = try await visit.formReader().read(Self.pass)
+        let today = visit.today
         let nobody = FieldErrors(Self.pass, visit.tr("Nobody with this number or name is expected today."))
         let several = FieldErrors(Self.pass, visit.tr("Several people are called so: write surname and name."))
         let visitors = try await database.read { try Visitor.all(at: school, on: today, in: $0) }

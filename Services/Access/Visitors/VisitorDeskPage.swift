@@ -21,7 +21,8 @@ struct VisitorLists: Encodable, Sendable, Equatable {
 
 extension VisitorLists {
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, today) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let today = visit.today
         let read = try await database.read { tx in
             (visitors: try Visitor.all(at: school, on: today, in: tx), staff: try Hosts(at: school, in: tx))
         }
@@ -72,8 +73,10 @@ extension VisitorDeskPage {
     static let query = Query()
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (school, today) = (try visit.uuid("school"), visit.today)
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), VisitorDeskForm.inputs)
+        let school = try visit.uuid("school")
+        let today = visit.today
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = VisitorDeskForm.inputs
         let (visitors, staff) = try await database.read { tx in
             (try Visitor.all(at: school, on: today, in: tx), try Hosts(at: school, in: tx))
         }

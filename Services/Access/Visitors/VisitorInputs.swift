@@ -25,7 +25,8 @@ struct VisitorInputs: Inputs {
     /// - Throws: `FieldErrors`, everything that is wrong at once.
     func facts(in reader: FormReader, own: UUID?, among hosts: Hosts) throws -> Visitor.Facts {
         let visit = reader.visit
-        var (errors, person) = (FieldErrors(), own)
+        var errors = FieldErrors()
+        var person = own
         switch reader.read(host, noting: &errors).map(hosts.find) {
         case nil: break
         case .one(let found): person = found
@@ -38,7 +39,8 @@ struct VisitorInputs: Inputs {
             if last < first { errors[until] = visit.tr("The last day is before the first.") }
             if last > first + Self.maximumDays { errors[until] = visit.tr("A pass holds for a year at most.") }
         }
-        let (comes, goes): (TimeOfDay?, TimeOfDay?) = (reader.read(begins, noting: &errors), reader.read(ends, noting: &errors))
+        let comes: TimeOfDay? = reader.read(begins, noting: &errors)
+        let goes: TimeOfDay? = reader.read(ends, noting: &errors)
         if let comes, let goes, goes <= comes { errors[ends] = visit.tr("He goes before he comes.") }
         let (name, purpose, document) = try reader.read(name, purpose, document, besides: errors)
         return Visitor.Facts(

@@ -11,14 +11,17 @@ struct VisitorRoutes {
     let parts: Parts
 
     func add(to book: inout RouteBook) {
-        let (database, outbox, pages) = (parts.database, parts.outbox, parts.pages)
+        let database = parts.database
+        let outbox = parts.outbox
+        let pages = parts.pages
         hosts(&book, database)
         desk(&book, VisitorDeskForm(database: database, outbox: outbox), database)
         book.live("/access/schools/{school}/visitors/live", .watchGate, about: .school(parameter: "school")) { visit in
             GateNews.live(visit, "visitors/lists", pages) { try await VisitorLists(for: visit, database) }
         }
         ByHandForm(database: database, outbox: outbox).add(to: &book)
-        let (term, school) = (VisitorTermForm(database: database), RouteSubject.school(parameter: "school"))
+        let term = VisitorTermForm(database: database)
+        let school = RouteSubject.school(parameter: "school")
         book.page("/access/schools/{school}/visitor-term", .manageDevices, about: school, inputs: VisitorTermPage.done) {
             try await VisitorTermPage(for: $0, database)
         }

@@ -41,7 +41,8 @@ struct ForgetVisitors: RepeatedWork {
     func forget(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
-            let (outbox, today) = (outbox, school.zone.day(of: now))
+            let outbox = outbox
+            let today = school.zone.day(of: now)
             return try await database.transaction { tx -> Int in
                 let over = try tx.rows(
                     """

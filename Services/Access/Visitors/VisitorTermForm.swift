@@ -15,7 +15,8 @@ struct VisitorTermForm {
     let database: Database
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (school, days) = (try visit.uuid("school"), try await visit.formReader().read(Self.days))
+        let school = try visit.uuid("school")
+        let days = try await visit.formReader().read(Self.days)
         try await database.transaction { try VisitorTerm.set(days, for: school, in: $0) }
         return .seeOther(Routes.address("/access/schools/{school}/visitor-term", school, query: ["done": "1"]))
     }

@@ -12,7 +12,9 @@ struct WardrobeForm {
     let database: Database
 
     func touch(_ visit: Visit) async throws -> Answer {
-        let (school, typed, now) = (try visit.uuid("school"), try await visit.formReader().read(Self.who), visit.now)
+        let school = try visit.uuid("school")
+        let typed = try await visit.formReader().read(Self.who)
+        let now = visit.now
         let nobody = FieldErrors(Self.who, visit.tr("Nobody here has this card or name."))
         let several = FieldErrors(Self.who, visit.tr("Several people are called so: write surname and name."))
         let full = FieldErrors(Self.who, visit.tr("All hooks are taken."))
@@ -43,13 +45,16 @@ struct WardrobeForm {
     }
 
     func set(_ visit: Visit) async throws -> Answer {
-        let (school, hooks) = (try visit.uuid("school"), try await visit.formReader().read(Self.hooks))
+        let school = try visit.uuid("school")
+        let hooks = try await visit.formReader().read(Self.hooks)
         try await database.transaction { tx in try Wardrobe(school: school).set(hooks: hooks, in: tx) }
         return .seeOther(Routes.address("/access/schools/{school}/wardrobe", school))
     }
 
     func add(to book: inout RouteBook) {
-        let (form, database, school) = (self, database, RouteSubject.school(parameter: "school"))
+        let form = self
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
         let path = "/access/schools/{school}/wardrobe"
         book.page(path, .watchGate, about: school, inputs: WardrobePage.query) { try await WardrobePage(for: $0, database) }
         let again: @Sendable (Visit, FieldErrors) async throws -> WardrobePage = { try await WardrobePage(for: $0, database, errors: $1) }

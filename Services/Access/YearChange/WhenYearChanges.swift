@@ -38,7 +38,8 @@ enum WhenYearChanges {
     /// A leaver's permission keeps its class: it holds for nobody while he is away, and again when he is back.
     private static func carryPermissions(along change: YearChangeChanged, forwards: Bool, in tx: borrowing Transaction) throws {
         guard let day = change.day else { return }
-        let (old, new) = (change.pupils.map(\.fromClassID), change.pupils.map(\.toClassID))
+        let old = change.pupils.map(\.fromClassID)
+        let new = change.pupils.map(\.toClassID)
         try tx.execute(
             """
             update leave_permission l set class_id = step.entered, year_change_id = \(change.changeID)

@@ -78,7 +78,8 @@ extension CategoriesPage {
         schools = links.count > 1 ? LinkRow(visit.tr("School"), links) : nil
         categories = read.categories.map { category in
             let count = read.counts.first { $0.category == category.id }
-            let (children, ending) = (count?.children ?? 0, count?.ending ?? 0)
+            let children = count?.children ?? 0
+            let ending = count?.ending ?? 0
             return Row(
                 id: category.id, title: category.title, address: category.address, summary: category.summary(visit),
                 rate: category.rateWords(on: today, visit), children: children,

@@ -14,7 +14,9 @@ struct CategoryForm {
     let outbox: Outbox
 
     func make(_ visit: Visit) async throws -> Answer {
-        let (school, reader, inputs) = (try visit.uuid("school"), try await visit.formReader(), Self.inputs)
+        let school = try visit.uuid("school")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let (title, kind, first, last, meals, budget, amount, from) = try reader.read(
             inputs.title, inputs.kind, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, Self.rate.amount, Self.rate.from)
         let category = MealCategory(
@@ -56,7 +58,8 @@ struct CategoryForm {
     }
 
     private func update(_ visit: Visit, _ change: @escaping @Sendable (inout MealCategory) throws -> Void) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("category"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("category")
         try await database.transaction { tx in
             try MealCategory.lock(school, in: tx)
             guard var category = try MealCategory.one(id, of: school, in: tx) else { throw Problem.notFound }

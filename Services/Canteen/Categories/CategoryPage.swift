@@ -105,7 +105,9 @@ extension CategoryPage {
     init(for visit: Visit, _ database: Database, refused: Refused? = nil, errors: FieldErrors = FieldErrors()) async throws {
         let sent = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { try Reading(visit, in: $0) }
-        let (category, today, school) = (read.category, read.today, read.category.schoolID)
+        let category = read.category
+        let today = read.today
+        let school = read.category.schoolID
         func form(_ one: Refused) -> FormRenderer { one == refused ? sent : FormRenderer(for: visit, typed: nil) }
         (title, id, address) = (category.title, category.id, category.address)
         back = Routes.address("/canteen/schools/{school}/categories", school)
@@ -148,7 +150,8 @@ extension CategoryPage {
 
     /// Those that end soon first, those that are over last; else by class and surname.
     private static func holders(_ read: Reading, _ visit: Visit) -> [Holder] {
-        let (today, documents) = (read.today, Dictionary(grouping: read.documents, by: \.personID))
+        let today = read.today
+        let documents = Dictionary(grouping: read.documents, by: \.personID)
         let gone = Set(read.gone.map(\.id))
         let rows = (read.pupils + read.gone).flatMap { child in
             (documents[child.id] ?? []).map { one -> (rank: Int, holder: Holder) in

@@ -13,7 +13,8 @@ struct CategoryRoutes {
 
     func add(to book: inout RouteBook) {
         let database = database
-        let (form, documents) = (CategoryForm(database: database, outbox: outbox), DocumentForm(database: database, outbox: outbox))
+        let form = CategoryForm(database: database, outbox: outbox)
+        let documents = DocumentForm(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         book.page("/canteen/categories", .keepMealCategories, about: .anySchool) {
             try await CategoriesPage(for: $0, school: nil, database)

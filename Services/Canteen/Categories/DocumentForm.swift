@@ -64,7 +64,8 @@ struct DocumentForm {
     private func change(
         _ visit: Visit, _ act: @escaping @Sendable (MealCategory, Day, borrowing Transaction) throws -> MealEntitlement
     ) async throws -> MealEntitlement {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("category"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("category")
         do {
             return try await database.transaction { tx in
                 try MealCategory.lock(school, in: tx)

@@ -21,8 +21,10 @@ struct DocumentPage: Page {
 
 extension DocumentPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), DocumentForm.inputs)
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("category"))
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = DocumentForm.inputs
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("category")
         let (category, one, child) = try await database.read { tx in
             guard let category = try MealCategory.one(id, of: school, in: tx) else { throw Problem.notFound }
             let one = try DocumentForm.document(in: category, visit, in: tx)

@@ -88,7 +88,8 @@ struct GiveCategory {
 
     /// A document is known by its number; one that comes back after its term with a new first day is another.
     private func isSame(_ stored: MealEntitlement, _ given: MealEntitlement) -> Bool {
-        let (old, new) = (stored.documentNumber.foldedWords, given.documentNumber.foldedWords)
+        let old = stored.documentNumber.foldedWords
+        let new = given.documentNumber.foldedWords
         if !new.isEmpty, old == new { return validFrom == nil || stored.overlaps(given) }
         guard old.isEmpty || new.isEmpty else { return false }
         return validFrom.map { $0 == stored.validFrom } ?? (stored.overlaps(given) || stored.isStopped)

@@ -82,7 +82,9 @@ struct ImportCategories {
     func run(_ table: Table, in transaction: borrowing Transaction, outbox: Outbox) throws -> ListOutcome {
         var bad = table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
         var stored: [ListOutcome.Stored] = []
-        var (news, isPast, lines) = (0, false, [[String]: Int]())
+        var news = 0
+        var isPast = false
+        var lines = [[String]: Int]()
         // «Номер» is the document's right behind «Документ»; elsewhere it counts the rows.
         let isBehind = table.place(of: "document").map { table.place(of: "bare_number") == $0 + 1 } ?? false
         let numbers = isBehind && table.place(of: "number") == nil ? "bare_number" : "number"

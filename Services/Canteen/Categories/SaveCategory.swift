@@ -32,7 +32,8 @@ struct SaveCategory {
         }
         if category.isDeleted, try Self.isInUse(category, in: transaction) { throw Refused.isInUse }
         guard before != category else { return }
-        let (id, meals) = (category.id, category.meals.map(\.rawValue))
+        let id = category.id
+        let meals = category.meals.map(\.rawValue)
         category.version =
             try transaction.first(
                 """

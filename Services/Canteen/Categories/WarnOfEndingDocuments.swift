@@ -26,7 +26,8 @@ struct WarnOfEndingDocuments: RepeatedWork {
     }
 
     private func warn(_ chosen: ItemFilter, at now: Date) async throws -> Int {
-        let (roughly, ahead) = (SchoolZone.moscow.day(of: now), MealEntitlement.daysOfWarning)
+        let roughly = SchoolZone.moscow.day(of: now)
+        let ahead = MealEntitlement.daysOfWarning
         return try await database.transaction { [outbox] tx in
             let isDue: SQL = """
                 not e.ended and not e.is_stopped and e.warned_of is distinct from e.valid_until

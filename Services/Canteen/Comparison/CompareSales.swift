@@ -27,7 +27,8 @@ struct CompareSales: RepeatedWork {
 
     /// - Returns: whether a query was sent.
     func advance(at now: Date) async throws -> Bool {
-        let (night, outbox) = (zone.night(at: now), outbox)
+        let night = zone.night(at: now)
+        let outbox = outbox
         let isSent = try await database.transaction { tx in
             try SalesComparison.plan(night: night, in: tx)
             return try SalesComparison.advance(in: tx, outbox: outbox)

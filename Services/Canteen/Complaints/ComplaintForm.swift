@@ -28,7 +28,8 @@ struct ComplaintForm {
     let outbox: Outbox
 
     func complain(_ visit: Visit) async throws -> Answer {
-        let (child, sale) = (try visit.uuid("child"), try visit.uuid("sale"))
+        let child = try visit.uuid("child")
+        let sale = try visit.uuid("sale")
         let (about, words) = try await visit.formReader().read(Self.inputs.about, Self.inputs.words)
         guard about != .other || !words.isEmpty else { throw FieldErrors(Self.inputs.words, visit.tr("Say in a few words what it is.")) }
         let complain = Complain(sale: sale, child: child, about: about, words: words, by: visit.viewer.personID)

@@ -35,7 +35,8 @@ struct ComplaintsPage: Page {
 
 extension ComplaintsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, fresh) = (try await FormRenderer(for: visit, errors: errors), FormRenderer(for: visit, typed: nil))
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let fresh = FormRenderer(for: visit, typed: nil)
         // Whose answer is shown again.
         let refused = try? visit.uuid("complaint")
         let (complaints, children, sales) = try await database.read { tx -> ([Complaint], [UUID: ChildRecord], [UUID: Sale]) in

@@ -77,7 +77,8 @@ extension Diet {
     /// Words are compared by their beginnings, so that «орехи» finds «ореховый». It errs towards one warning too many.
     func isTouched(by food: some Food) -> Bool {
         guard kind == .allergy else { return false }
-        let (own, its) = (Self.words(what), Self.words(food.name) + (food.isFreeOfAllergens ? [] : Self.words(food.allergens)))
+        let own = Self.words(what)
+        let its = Self.words(food.name) + (food.isFreeOfAllergens ? [] : Self.words(food.allergens))
         let known = its.map(Self.stem)
         if own.map(Self.stem).contains(where: { stem in known.contains { $0.hasPrefix(stem) || stem.hasPrefix($0) } }) { return true }
         func has(_ words: [String], anyOf beginnings: [String]) -> Bool {

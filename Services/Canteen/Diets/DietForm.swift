@@ -45,7 +45,8 @@ struct DietForm {
     }
 
     func confirm(_ visit: Visit) async throws -> Answer {
-        let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
+        let child = try visit.uuid("child")
+        let diet = try visit.uuid("diet")
         try await database.transaction { tx in try keep(child, visit, in: tx).confirm(diet, in: tx, at: visit.now) }
         let isFromList = (try? await visit.formReader())?[Self.isFromList] == true || visit.isAsked(Self.isFromList)
         if isFromList { return .seeOther(Routes.address("/canteen/diets", query: ["confirmed": diet])) }
@@ -53,7 +54,8 @@ struct DietForm {
     }
 
     func end(_ visit: Visit) async throws -> Answer {
-        let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
+        let child = try visit.uuid("child")
+        let diet = try visit.uuid("diet")
         try await database.transaction { tx in try keep(child, visit, in: tx).end(diet, in: tx, at: visit.now) }
         return .seeOther(Routes.address("/canteen/children/{child}/diet", child))
     }

@@ -63,7 +63,8 @@ extension DietPage {
             for dish in one.meal.dishes { foods.append((dish, visit.tr(one.meal.kind.title))) }
         }
         for product in try Product.all(of: child.schoolID, in: tx) { foods.append((product, visit.tr("Buffet"))) }
-        var (matching, unchecked): ([Risk], [Risk]) = ([], [])
+        var matching: [Risk] = []
+        var unchecked: [Risk] = []
         for (food, place) in foods {
             guard let warning = AllergyWarning(food, for: diets) else { continue }
             let risk = Risk(name: food.name, place: place, warning: warning.tag(visit))
@@ -78,7 +79,8 @@ extension DietPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), DietForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = DietForm.inputs
         let read = try await database.read { tx -> Reading? in
             guard let record = try Directory.child(child, in: tx) else { return nil }
             let own = try Directory.children(of: visit.viewer, .seeDiet, at: visit.now, in: tx).map(\.id) + [visit.viewer.personID]

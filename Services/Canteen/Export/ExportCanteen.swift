@@ -14,7 +14,8 @@ struct ExportCanteen {
     let database: Database
 
     func answer(_ visit: Visit) async throws -> Answer {
-        let (school, name) = (try visit.uuid("school"), "canteen-\(visit.today.iso)")
+        let school = try visit.uuid("school")
+        let name = "canteen-\(visit.today.iso)"
         let files = try await database.read { tx -> [(name: String, content: Data)] in
             try [
                 ("README.txt", Data(Self.readme.utf8)), ("menus.csv", Self.menus(of: school, in: tx).data),

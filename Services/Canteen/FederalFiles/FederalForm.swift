@@ -50,8 +50,10 @@ struct FederalForm {
     }
 
     func answer(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.index)
-        var (answers, errors) = ([String: String](), FieldErrors())
+        let reader = try await visit.formReader()
+        let inputs = Self.index
+        var answers = [String: String]()
+        var errors = FieldErrors()
         for input in inputs.questions + [inputs.position, inputs.approver, inputs.waste] {
             if let text = reader.read(input, noting: &errors), !text.isEmpty { answers[input.name] = text }
         }

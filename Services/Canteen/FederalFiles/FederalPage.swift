@@ -51,14 +51,16 @@ extension FederalPage {
     private static let (back, ahead) = (14, 7)
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), FederalForm.index)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = FederalForm.index
         let read = try await database.read { tx in try Reading(visit, in: tx) }
         title = visit.tr("Files for the monitoring")
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         folder = FoodFolder.path("", of: read.school.id)
         func file(_ name: String) -> File { File(name: name, address: FoodFolder.path(name, of: read.school.id)) }
         rows = read.days.reversed().map { one in
-            let (isOver, isLate) = (one.day < read.today, one.deadline <= visit.now)
+            let isOver = one.day < read.today
+            let isLate = one.deadline <= visit.now
             let state: Tag =
                 one.isPublished
                 ? .plain(visit.tr("in its place"))

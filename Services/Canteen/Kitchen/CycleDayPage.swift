@@ -42,7 +42,8 @@ extension CycleDayPage {
             return (cycle, try KnownDishes(of: school, cycle, before: visit.today, in: tx).names)
         }
         guard let ration = asked[Self.query.ration].map(cycle.ration(named:)) ?? cycle.rations.first else { throw Problem.notFound }
-        let (number, own) = (asked[Self.query.number] ?? 1, cycle.of(ration: ration))
+        let number = asked[Self.query.number] ?? 1
+        let own = cycle.of(ration: ration)
         let (week, weekday) = CyclicMenu.day(of: number)
         // The working days of its weeks, and whatever other day it has.
         let numbers = Set(own.numbers + [number] + Array(1...max(own.weeks, week) * 5))

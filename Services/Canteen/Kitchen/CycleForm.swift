@@ -53,7 +53,8 @@ struct CycleForm {
 
     /// Saves one meal of a day, or takes it off; a day without meals leaves the cycle.
     func save(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.meal)
+        let reader = try await visit.formReader()
+        let inputs = Self.meal
         guard let number = reader[inputs.number], let typed = reader[inputs.ration], reader.has(inputs.key), let key = reader[inputs.key]
         else { throw Problem.badRequest }
         let sent = try SentMeal(key: key, reader)
@@ -62,7 +63,8 @@ struct CycleForm {
             try CyclicMenu.lock(school, in: tx)
             let cycle = try CyclicMenu.of(school, in: tx)
             let ration = cycle.ration(named: typed)
-            var (sent, days) = (sent, cycle.of(ration: ration).days)
+            var sent = sent
+            var days = cycle.of(ration: ration).days
             sent.meal?.ration = ration
             var meals = days[number] ?? []
             let isDishReplaced = try sent.put(into: &meals, known: KnownDishes(of: school, cycle, before: visit.today, in: tx))

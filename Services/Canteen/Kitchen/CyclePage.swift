@@ -57,7 +57,8 @@ extension CyclePage {
         let known = cycle.rations
         let offered = known + missing
         let chosen = visit.query(Self.query.ration).map(cycle.ration(named:)) ?? offered.first
-        let (name, week) = (chosen ?? "", visit.query(Self.query.week) ?? 1)
+        let name = chosen ?? ""
+        let week = visit.query(Self.query.week) ?? 1
         let own = cycle.of(ration: name)
         title = visit.tr("Cyclic menu")
         ration = chosen

@@ -52,7 +52,8 @@ struct DraftForm {
 
     /// Saves one meal in the draft; the first change of a published day makes one.
     func save(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.meal)
+        let reader = try await visit.formReader()
+        let inputs = Self.meal
         guard let day = reader[inputs.day], reader.has(inputs.key), let key = reader[inputs.key] else { throw Problem.badRequest }
         let sent = try SentMeal(key: key, reader)
         let isDishReplaced = try await database.transaction { tx -> Bool in

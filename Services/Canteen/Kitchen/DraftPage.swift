@@ -93,10 +93,12 @@ extension DraftPage {
     static let query = Query()
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, fresh) = (try await FormRenderer(for: visit, errors: errors), FormRenderer(for: visit, typed: nil))
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let fresh = FormRenderer(for: visit, typed: nil)
         let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
         let read = try await database.read { tx in try Reading(asked, visit, in: tx) }
-        let (day, today) = (read.day, read.school.zone.day(of: visit.now))
+        let day = read.day
+        let today = read.school.zone.day(of: visit.now)
         title = visit.tr("Menu of the day")
         self.day = day.iso
         // A draft may be written for any day.
@@ -202,7 +204,8 @@ extension DraftPage.Block {
     /// A block for each meal, and one in which another is written. Forms of a page share names: only the one that was sent is shown again.
     /// A meal that is gone meanwhile returns as a new one.
     static func all(of meals: [DraftMeal], _ form: FormRenderer, offersAnother: Bool = true, isOfCycle: Bool = false) -> [Self] {
-        let (key, fresh) = (DraftForm.meal.key, FormRenderer(for: form.visit, typed: nil))
+        let key = DraftForm.meal.key
+        let fresh = FormRenderer(for: form.visit, typed: nil)
         let edited: String? = form.reader.flatMap { $0.has(key) ? $0[key] : nil }
         let isNewEdited = edited != nil && !meals.contains { $0.key == edited }
         return meals.enumerated().map { index, meal in Self(meal, index, edited == meal.key ? form : fresh, isOfCycle: isOfCycle) }
@@ -211,7 +214,10 @@ extension DraftPage.Block {
 
     /// - Parameter meal: nil for the block in which one more is written.
     private init(_ meal: DraftMeal?, _ index: Int, _ form: FormRenderer, isOfCycle: Bool) {
-        let (visit, inputs, known, flaws) = (form.visit, DraftForm.meal, meal?.dishes ?? [], meal?.flaws ?? [])
+        let visit = form.visit
+        let inputs = DraftForm.meal
+        let known = meal?.dishes ?? []
+        let flaws = meal?.flaws ?? []
         let count = form.typed == nil ? min(known.count + (meal == nil ? 6 : 2), MealInputs.rows) : MealInputs.rows
         let unpriced = flaws.compactMap { flaw -> String? in if case .noPrice(let name) = flaw { name } else { nil } }
         let names = meal.map { [visit.tr($0.kind.title), ServedRation(ration: isOfCycle ? "" : $0.ration, shift: $0.shift).title] }
@@ -237,9 +243,12 @@ extension DraftPage.DishRow {
             form.field(input.row(row), value, id: "meal-\(block)-\(input.row(row).name)")
         }
         let inputs = DraftForm.meal.dish
-        let (head, grams, price) = (cell(inputs.name, dish?.name), cell(inputs.grams, dish?.yieldGrams), cell(inputs.price, dish?.price))
+        let head = cell(inputs.name, dish?.name)
+        let grams = cell(inputs.grams, dish?.yieldGrams)
+        let price = cell(inputs.price, dish?.price)
         let kilocalories = cell(inputs.kilocalories, DraftDish.possible(dish?.kilocalories))
-        let (nutrients, recipe) = (cell(inputs.nutrients, dish?.nutrients), cell(inputs.recipe, dish?.recipe))
+        let nutrients = cell(inputs.nutrients, dish?.nutrients)
+        let recipe = cell(inputs.recipe, dish?.recipe)
         let allergens = cell(inputs.allergens, dish?.allergens)
         let section = cell(inputs.section, dish?.section)
         self.init(

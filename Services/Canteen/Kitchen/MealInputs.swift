@@ -49,7 +49,8 @@ struct DishInputs: Inputs {
 
     /// Nil for a row without a name: emptying the name and the price takes a dish off.
     func read(row: Int, in reader: FormReader, noting errors: inout FieldErrors) -> DraftDish? {
-        let (price, nutrients) = (price.row(row), nutrients.row(row))
+        let price = price.row(row)
+        let nutrients = nutrients.row(row)
         let name = reader.read(name.row(row), noting: &errors)
         let sum: Money? = reader.read(price, noting: &errors)
         if name == "" {

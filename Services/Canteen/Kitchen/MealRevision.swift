@@ -16,7 +16,8 @@ struct MealRevision {
     ///   - before: the dishes that the table showed, row by row.
     ///   - known: the dishes of other days.
     init(_ typed: DraftMeal, rows: [Int], before: [DraftDish], known: KnownDishes) {
-        var (meal, isDishReplaced) = (typed, false)
+        var meal = typed
+        var isDishReplaced = false
         meal.dishes = zip(typed.dishes, rows).map { sent, row in
             let shown = row < before.count ? before[row] : nil
             let own = before.first { FoodName.key($0.name) == FoodName.key(sent.name) }
@@ -61,7 +62,8 @@ struct MealRevision {
 
     /// Whether one letter was added, removed or changed: «Борш» to «Борщ» corrects a name and replaces nothing.
     private static func isRespelt(_ old: String, as new: String) -> Bool {
-        var (one, other) = (Array(old.foldedLine)[...], Array(new.foldedLine)[...])
+        var one = Array(old.foldedLine)[...]
+        var other = Array(new.foldedLine)[...]
         guard min(one.count, other.count) >= 4 else { return false }
         while let first = one.first, first == other.first { (one, other) = (one.dropFirst(), other.dropFirst()) }
         while let last = one.last, last == other.last { (one, other) = (one.dropLast(), other.dropLast()) }

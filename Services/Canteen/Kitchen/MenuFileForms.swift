@@ -47,7 +47,8 @@ struct MenuFileForms {
     }
 
     private func sent(_ visit: Visit) async throws -> (upload: FormFile, file: MenuFile, target: Target) {
-        let (reader, inputs) = (try await visit.formReader(), DraftForm.upload)
+        let reader = try await visit.formReader()
+        let inputs = DraftForm.upload
         let (ration, upload) = try reader.read(inputs.ration, inputs.list)
         let names = try await database.read { try ColumnNames.of(Self.school(visit, in: $0), in: $0) }
         let file: MenuFile
@@ -122,7 +123,8 @@ struct MenuFileForms {
 
     func page(_ visit: Visit) async throws -> ImportedListPage {
         let kept = try await kept(visit)
-        let (list, target) = (kept.list, kept.target)
+        let list = kept.list
+        let target = kept.target
         let about =
             switch kept.file.days {
             case .cycle: visit.tr("Replaces the cyclic menu of «%@»", target.ration)

@@ -21,7 +21,8 @@ struct MenuWeek: Sendable {
     let cycle: CyclicMenu
 
     init(of school: UUID, around day: Day, in transaction: borrowing Transaction) throws {
-        let (monday, sunday) = (day.monday, day.monday + 6)
+        let monday = day.monday
+        let sunday = day.monday + 6
         let calendar = try MealCalendar.of(school, from: monday, through: sunday, in: transaction)
         let served = try MenuOfDay.served(school: school, from: monday, until: sunday, in: transaction)
         let drafts = try MenuDraft.of(school, from: monday, until: sunday, in: transaction)

@@ -31,7 +31,8 @@ struct MenuWeekForm {
         let chosen = try reader.read(Self.filling.week)
         let (filled, kept) = try await database.transaction { tx -> (Int, Int) in
             let school = try visit.kitchen(in: tx)
-            let (week, today) = (try MenuWeek(of: school.id, around: day, in: tx), school.zone.day(of: visit.now))
+            let week = try MenuWeek(of: school.id, around: day, in: tx)
+            let today = school.zone.day(of: visit.now)
             guard (chosen ?? 1) <= week.cycle.weeks else { throw FieldErrors(["form": visit.tr("The cyclic menu has no such week.")]) }
             var filled = 0
             for open in week.open(from: today) {

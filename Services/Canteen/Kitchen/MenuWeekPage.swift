@@ -67,7 +67,8 @@ extension MenuWeekPage {
             DayRow(one, lacking: week.lacking(of: week.cycle.rations + missing, on: one), today: today, visit)
         }
         days = rows
-        let (cycle, open) = (week.cycle, week.open(from: today))
+        let cycle = week.cycle
+        let open = week.open(from: today)
         let choices: [(value: Int?, title: String)] = (0..<cycle.weeks).map { ($0 + 1, visit.tr("Week %@", $0 + 1)) }
         weekField = open.first.flatMap(cycle.week(of:)).map { form.field(MenuWeekForm.filling.week, $0, among: choices) }
         noCycle =

@@ -13,8 +13,10 @@ struct CycleDish {
     static func days(
         _ dishes: [CycleDish], ration: String, noting account: inout CellAccount
     ) -> (days: [Int: [DraftMeal]], bad: [ImportMenu.BadLine]) {
-        var (days, bad): ([Int: [DraftMeal]], [ImportMenu.BadLine]) = ([:], [])
-        var (seen, last): (Set<String>, String) = ([], "")
+        var days: [Int: [DraftMeal]] = [:]
+        var bad: [ImportMenu.BadLine] = []
+        var seen: Set<String> = []
+        var last: String = ""
         for (one, number) in zip(dishes, WrittenCycleDay.numbers(of: dishes.map(\.day), noting: &account)) {
             if let number {
                 let meal = "\(number) \(one.meal) \(one.shift)"

@@ -45,7 +45,9 @@ struct CycleList: Sendable {
 
     /// What a row without a dish names; nil unless all of it is understood.
     private static func title(_ row: Table.Row) -> [String: String]? {
-        let (week, day, meal) = (row["week"], row["day_no"], row["meal"])
+        let week = row["week"]
+        let day = row["day_no"]
+        let meal = row["meal"]
         guard week.isEmpty || WrittenCycleDay.week(week) != nil, meal.isEmpty || WrittenMeal(meal) != nil,
             row["shift"].isEmpty || !meal.isEmpty
         else { return nil }

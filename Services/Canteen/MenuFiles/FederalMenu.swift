@@ -34,7 +34,10 @@ struct FederalMenu: Sendable {
         guard let index = forms.firstIndex(where: { $0?.dishes.isEmpty == false }) ?? forms.firstIndex(where: { $0 != nil }),
             let first = forms[index]
         else { return nil }
-        var (dishes, bad, account, numbers) = (first.dishes, first.bad, first.account, first.numbers)
+        var dishes = first.dishes
+        var bad = first.bad
+        var account = first.account
+        var numbers = first.numbers
         for (other, sheet) in sheets.enumerated() where other != index {
             guard let form = forms[other], first.isCycle, form.isCycle, numbers.isDisjoint(with: form.numbers) else {
                 account.skip(sheet, why: Sentence("Only the sheet «%@» is read. Bring this one as a file of its own.", sheets[index].name))

@@ -122,13 +122,16 @@ struct FederalSheet {
     // MARK: The dishes
 
     private mutating func readRows() {
-        var (totals, blanks): ([String], [String]) = ([], [])
+        var totals: [String] = []
+        var blanks: [String] = []
         // The meals above a repeated header: in a day's menu one of them again begins another menu.
-        var (seen, finished): (Set<MealKind>, Set<MealKind>) = ([], [])
+        var seen: Set<MealKind> = []
+        var finished: Set<MealKind> = []
         let top = sheet.rows[header.rows.lowerBound]
         for (index, row) in sheet.rows.enumerated().dropFirst(header.rows.upperBound + 1) where !readTitle(at: index) {
             guard titles[index] == nil else { continue }
-            let (dish, meal) = (cell("dish", row), cell("meal", row))
+            let dish = cell("dish", row)
+            let meal = cell("meal", row)
             if dish == cell("dish", top), meal == cell("meal", top) {
                 finished = seen
                 use(places.values, of: row)

@@ -81,7 +81,8 @@ struct WrittenCycleDay: Sendable, Hashable {
     static func numbers(of days: [WrittenCycleDay], noting account: inout CellAccount) -> [Int?] {
         let counted = Dictionary(grouping: days.filter { !$0.isNamed }) { $0.week ?? 0 }.mapValues { Set($0.map(\.number)) }
         let all = counted.values.reduce(into: Set<Int>()) { $0.formUnion($1) }
-        let (last, second) = (all.max() ?? 0, counted[2]?.min() ?? 0)
+        let last = all.max() ?? 0
+        let second = counted[2]?.min() ?? 0
         let goesOn = (6...8).contains(second) && counted[1]?.max() ?? 0 < second
         let isThrough = counted[0] != nil || last > 7 || goesOn
         // Twelve days are two weeks with Saturdays, unless the weeks say otherwise.
@@ -89,7 +90,8 @@ struct WrittenCycleDay: Sendable, Hashable {
         if isThrough, length != 5 || counted[0] == nil {
             account.guess(Sentence("The days are counted through the cycle and read as weeks of %@ days.", "\(length)"))
         }
-        var (week, before) = (1, 0)
+        var week = 1
+        var before = 0
         return days.map { day in
             guard day.isNamed || !isThrough else {
                 return CyclicMenu.number(week: (day.number - 1) / length + 1, weekday: (day.number - 1) % length + 1)

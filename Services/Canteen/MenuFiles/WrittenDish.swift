@@ -36,7 +36,8 @@ extension DraftDish {
             }
             return figure
         }
-        let (grams, section) = (["г", "гр", "грамм", "граммов", "g"], text("section"))
+        let grams = ["г", "гр", "грамм", "граммов", "g"]
+        let section = text("section")
         self.init(
             name: text("dish"), yieldGrams: Self.without(grams + ["мл"], text("yield_g")), kilocalories: figure("kcal", ["ккал", "kcal"]),
             protein: figure("protein_g", grams), fat: figure("fat_g", grams), carbohydrates: figure("carbs_g", grams),

@@ -59,7 +59,8 @@ struct Compensation: Sendable, Equatable {
 
     /// Up to today. Of two categories on one day, the one with the higher rate pays.
     private static func own(of booked: BookedMonth, _ today: Day, in transaction: borrowing Transaction) throws -> [HomeDay] {
-        let (school, month) = (booked.school, booked.month)
+        let school = booked.school
+        let month = booked.month
         let held = try transaction.records(
             """
             select home.person_id, home.class_id, home.day, home.rate_kopecks, home.document, coalesce(struck.reason, '') as reason,

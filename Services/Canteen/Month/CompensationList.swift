@@ -76,11 +76,13 @@ struct CompensationList: Sendable {
 
     /// The days that are not paid because he was fed, and the corrections, a sentence each.
     func notes(of child: Child) -> [String] {
-        let (visit, fed) = (naming.visit, child.days(.fed))
+        let visit = naming.visit
+        let fed = child.days(.fed)
         let corrections = [Compensation.State.fed, .paid].compactMap { state -> String? in
             let own = child.corrections.filter { $0.state == state }
             guard !own.isEmpty else { return nil }
-            let (days, sum) = (visit.format.list(of: own.map(\.day)), visit.format.signed(own.map(\.amount).total))
+            let days = visit.format.list(of: own.map(\.day))
+            let sum = visit.format.signed(own.map(\.amount).total)
             return state == .fed
                 ? visit.tr("Correction: fed at school on %@, %@", days, sum) : visit.tr("Correction: %@ reckoned anew, %@", days, sum)
         }

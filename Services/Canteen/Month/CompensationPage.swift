@@ -43,13 +43,16 @@ struct CompensationPage: Page {
     let nothing: StateBlock
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, form, inputs) = (try visit.uuid("school"), try await FormRenderer(for: visit, errors: errors), StrikeOutDays.inputs)
+        let school = try visit.uuid("school")
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = StrikeOutDays.inputs
         let shown = form.reader?[inputs.month] ?? SheetMonth(askedIn: visit)
         let (list, mayStrike) = try await database.read { tx in
             let decision = try Directory.decide(visit.viewer, .manageSubsidies, about: .school(school), on: visit.today, in: tx)
             return (try CompensationList(shown, for: visit, in: tx), decision == .allowed)
         }
-        let (isClosed, format) = (list.naming.booked.isClosed, visit.format)
+        let isClosed = list.naming.booked.isClosed
+        let format = visit.format
         title = visit.tr("Compensation at home")
         head = MonthHead(
             school: list.naming.roster.titles.school, month: shown.iso,

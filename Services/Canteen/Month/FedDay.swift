@@ -69,7 +69,8 @@ struct FedDay: Sendable, Equatable {
             """
         ) { try FedDay(person: $0["person_id"], day: $0["day"], cost: $0["cost"], subsidy: $0["subsidy"], meals: $0["meals"]) }
         var days = Dictionary(sold.map { ($0.key, $0) }, uniquingKeysWith: { $1 })
-        let (first, narrowed): (Day, SQL) = (booked.month.first, people.map { "and person_id = any(\($0))" } ?? "")
+        let first: Day = booked.month.first
+        let narrowed: SQL = people.map { "and person_id = any(\($0))" } ?? ""
         let parts = try transaction.records(
             """
             select p.person_id, p.category_id, p.day, p.amount,

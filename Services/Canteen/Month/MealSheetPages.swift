@@ -153,7 +153,10 @@ struct MealSheetPage: Page {
             return (try MealSheets(for: visit, isOne: true, in: tx), decision == .allowed)
         }
         guard let sheet = read.sheets.first else { throw Problem.notFound }
-        let (school, month, naming, sums) = (read.booked.school, read.booked.month, read.naming, read.figures)
+        let school = read.booked.school
+        let month = read.booked.month
+        let naming = read.naming
+        let sums = read.figures
         let query: KeyValuePairs<String, (any AddressValue)?> = ["month": month.iso, "class": sheet.classID]
         title = visit.tr("Meal sheet, %@", naming.schoolClass(sheet.classID))
         section = seesSchool ? "month" : "class-meals"
@@ -166,7 +169,8 @@ struct MealSheetPage: Page {
             xlsx: Routes.address("/canteen/schools/{school}/meal-sheet.xlsx", school, query: query),
             back: seesSchool ? Routes.address("/canteen/schools/{school}/meal-sheets", school, query: ["month": month.iso]) : nil,
             backTitle: visit.tr("All classes"))
-        let (ordered, days) = (read.groups(of: sheet), sheet.byDay)
+        let ordered = read.groups(of: sheet)
+        let days = sheet.byDay
         counts = read.head(of: sheet, ordered).map { Count(title: $0.title, count: $0.count) }
         (corner, figures, legend, isNamed) = (naming.pupils, sums.map(\.title), read.legend, naming.isNamed)
         dates = days.map {

@@ -33,7 +33,8 @@ struct MonthAgreement: Sendable, Equatable {
     /// Where the sums of a payer differ, with the days that do.
     static func differences(sold: [MealMonthSum], booked: [MealMonthSum]) -> [Difference] {
         Set((sold + booked).map(\.categoryID)).compactMap { payer -> Difference? in
-            let (ours, theirs) = (sold.filter { $0.categoryID == payer }, booked.filter { $0.categoryID == payer })
+            let ours = sold.filter { $0.categoryID == payer }
+            let theirs = booked.filter { $0.categoryID == payer }
             guard ours.map(\.amount).total != theirs.map(\.amount).total else { return nil }
             let byDay = Dictionary(ours.map { ($0.day, $0.amount) } + theirs.map { ($0.day, -$0.amount) }, uniquingKeysWith: +)
             return Difference(
@@ -84,7 +85,8 @@ struct AgreementShown: Encodable, Sendable, Equatable {
     let dayReport: String?
 
     init(_ agreement: MonthAgreement, _ naming: MonthNaming) {
-        let (visit, format) = (naming.visit, naming.visit.format)
+        let visit = naming.visit
+        let format = naming.visit.format
         let counted = naming.booked.until.map { format.moment($0, now: visit.now) } ?? ""
         (state, isWrong, isWaiting) = (agreement.state.rawValue, agreement.state == .differs, agreement.state == .waiting)
         let sums = [agreement.sold - agreement.buffet, agreement.buffet, agreement.sold].map(format.money)

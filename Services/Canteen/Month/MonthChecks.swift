@@ -51,7 +51,8 @@ struct MonthChecks: Sendable {
 
     /// - Parameter days: all that stand in the month.
     init(of booked: BookedMonth, days: [FedDay], _ roster: MonthRoster, today: Day, in transaction: borrowing Transaction) throws {
-        let (school, month) = (booked.school, booked.month)
+        let school = booked.school
+        let month = booked.month
         let fed = days.filter { month.contains($0.day) }
         let eaters = Array(Set(fed.map(\.person)))
         let away = try MissedDays.byRegister(of: eaters, in: month, roster, transaction).union(

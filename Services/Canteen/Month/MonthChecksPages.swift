@@ -39,7 +39,9 @@ struct MonthChecksPage: Page {
 
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { try CheckedMonth(for: visit, in: $0) }
-        let (naming, id, month) = (read.naming, read.naming.booked.school, read.naming.booked.month)
+        let naming = read.naming
+        let id = read.naming.booked.school
+        let month = read.naming.booked.month
         title = visit.tr("Look before closing")
         (school, isClosed, back) = (naming.roster.titles.school, naming.booked.isClosed, month.start(at: id))
         months = month.pager(visit) { Routes.address("/canteen/schools/{school}/month/checks", id, query: ["month": $0]) }
@@ -57,9 +59,11 @@ struct MonthChecksPage: Page {
     }
 
     private static func item(_ subject: MonthChecks.Finding.Subject, _ findings: [MonthChecks.Finding], _ naming: MonthNaming) -> Item {
-        let (format, booked) = (naming.visit.format, naming.booked)
+        let format = naming.visit.format
+        let booked = naming.booked
         let days = Set(findings.map(\.day)).sorted()
-        let (first, list) = (days.first ?? booked.month.first, format.list(of: days))
+        let first = days.first ?? booked.month.first
+        let list = format.list(of: days)
         let dayReport = naming.isNamed ? nil : Routes.address("/canteen/sales", query: ["day": first])
         switch subject {
         case .pupil(let pupil):
@@ -101,7 +105,8 @@ struct MonthStepsPage: Page {
             let read = try CheckedMonth(for: visit, in: tx)
             return (read, try Compensation(of: read.naming.booked, today: visit.today, in: tx))
         }
-        let (booked, agreement) = (read.naming.booked, AgreementShown(read.agreement, read.naming))
+        let booked = read.naming.booked
+        let agreement = AgreementShown(read.agreement, read.naming)
         let query: KeyValuePairs<String, (any AddressValue)?> = ["month": booked.month.iso]
         let checks = Routes.address("/canteen/schools/{school}/month/checks", booked.school, query: query)
         let found = MonthChecks.Kind.allCases.compactMap { kind -> String? in

@@ -9,7 +9,9 @@ struct MonthRoutes {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        let (database, school, month) = (database, RouteSubject.school(parameter: "school"), SheetMonth.input)
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
+        let month = SheetMonth.input
         book.page("/canteen/schools/{school}/month/checks", .seeMealMonth, about: school, inputs: month) {
             try await MonthChecksPage(for: $0, database)
         }

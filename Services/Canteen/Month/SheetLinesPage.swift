@@ -38,7 +38,8 @@ struct SheetLinesPage: Page {
     let back: String
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, day) = (visit.query(Self.query.child), visit.query(Self.query.day))
+        let child = visit.query(Self.query.child)
+        let day = visit.query(Self.query.day)
         let (read, movements) = try await database.read { tx in
             let read = try MealSheets(for: visit, isOne: true, in: tx)
             let all = read.sheets.flatMap { $0.fed + $0.corrections }
@@ -57,7 +58,9 @@ struct SheetLinesPage: Page {
             }
             return (read, movements.filter { keys.contains(FedDay.Key(person: $0.person, day: $0.day)) })
         }
-        let (naming, booked, schoolClass) = (read.naming, read.booked, visit.query(MealSheets.query.schoolClass))
+        let naming = read.naming
+        let booked = read.booked
+        let schoolClass = visit.query(MealSheets.query.schoolClass)
         if let child { visit.looks(at: child) }
         func date(_ day: Day) -> String { visit.format.date(day, thisYear: visit.today.year) }
         func line(_ title: String, _ what: String, _ sums: MealSums) -> Line {

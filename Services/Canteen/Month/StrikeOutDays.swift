@@ -27,7 +27,8 @@ struct StrikeOutDays {
     let database: Database
 
     func strike(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), Self.inputs)
+        let school = try visit.uuid("school")
+        let inputs = Self.inputs
         let (month, child, period, reason) = try await visit.formReader().read(inputs.month, inputs.child, inputs.days, inputs.reason)
         for (day, input) in [(period.lowerBound, inputs.days.first), (period.upperBound, inputs.days.last)] where !month.contains(day) {
             throw FieldErrors(input, visit.tr("This list is of %@: choose a day of it.", month.period(visit)))
@@ -50,7 +51,8 @@ struct StrikeOutDays {
     }
 
     func restore(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), Self.restoring)
+        let school = try visit.uuid("school")
+        let inputs = Self.restoring
         let (month, child, days) = try await visit.formReader().read(inputs.month, inputs.child, inputs.days)
         try await database.transaction { tx in
             guard let person = try Self.find(child, month, of: school, visit, in: tx)?.person else {

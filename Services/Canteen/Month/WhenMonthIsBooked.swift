@@ -12,7 +12,8 @@ enum WhenMonthIsBooked {
         queue: "canteen.months", [.each(MealMonthChanged.self) { heard, tx, _ in try react(to: heard, in: tx) }.kept(in: "booked_month")])
 
     static func react(to heard: Received<MealMonthChanged>, in transaction: borrowing Transaction) throws {
-        let (told, month) = (heard.event, SheetMonth(of: heard.event.month))
+        let told = heard.event
+        let month = SheetMonth(of: heard.event.month)
         let own: SQL = "school_id = \(told.schoolID) and month = \(month.first)"
         try BookedMonth.lock(told.schoolID, in: transaction)
         guard

@@ -79,7 +79,9 @@ struct DayReport: Sendable, Equatable {
         var places: [Place: OfPlace] = [:]
         var differences: [Difference] = []
         for sale in sales {
-            let (place, soldOn, amount) = (sale.place, sale.soldOn, sale.amount)
+            let place = sale.place
+            let soldOn = sale.soldOn
+            let amount = sale.amount
             func differs(_ kind: Difference.Kind) {
                 differences.append(
                     Difference(
@@ -90,7 +92,8 @@ struct DayReport: Sendable, Equatable {
                 differs(.notAnswered)
                 continue
             }
-            let (chargedOn, charged) = (sale.chargedOn ?? soldOn, sale.charged ?? amount)
+            let chargedOn = sale.chargedOn ?? soldOn
+            let charged = sale.charged ?? amount
             var sums = places[place] ?? OfPlace(place: place)
             if soldOn == day {
                 sums.count += 1

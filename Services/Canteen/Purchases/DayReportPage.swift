@@ -72,7 +72,10 @@ extension DayReportPage {
                 booked: try BookedDay.of(school.id, on: day, in: school.zone, tx), keepsBooks: decided[0] == .allowed,
                 seesPurchases: decided[1] == .allowed)
         }
-        let (school, day, report, bookedDay) = (read.school, read.day, read.report, read.booked)
+        let school = read.school
+        let day = read.day
+        let report = read.report
+        let bookedDay = read.booked
         title = visit.tr("Sales and the accounts")
         section = permission == .sellAtTill ? "till" : "desk"
         days = Pager(

@@ -36,8 +36,10 @@ struct PurchasePage: Page {
 
 extension PurchasePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("sale"))
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), ComplaintForm.inputs)
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("sale")
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = ComplaintForm.inputs
         let read = try await database.read { tx -> Reading? in try Reading(id, of: child, visit, in: tx) }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Purchase")

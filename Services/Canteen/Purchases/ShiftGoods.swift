@@ -48,7 +48,8 @@ struct ShiftGoods: Sendable {
 
     private init(for visit: Visit, in tx: borrowing Transaction) throws {
         guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
-        let (today, isOfAllTills) = (school.zone.day(of: visit.now), visit.isAsked(Self.query.all))
+        let today = school.zone.day(of: visit.now)
+        let isOfAllTills = visit.isAsked(Self.query.all)
         let day = min(visit.query(Self.query.day) ?? today, today)
         let sales: SQL = """
             select id, state, items, portions, amount_kopecks, budget_kopecks, case

@@ -36,7 +36,8 @@ struct ShiftGoodsPage: Page {
 
 extension ShiftGoodsPage {
     init(_ goods: ShiftGoods, _ visit: Visit) {
-        let (day, isAll) = (goods.day, goods.isOfAllTills)
+        let day = goods.day
+        let isAll = goods.isOfAllTills
         func address(_ day: Day, isAll: Bool) -> String {
             Routes.address("/canteen/till/goods", query: ["day": day, "all": isAll ? 1 : nil])
         }

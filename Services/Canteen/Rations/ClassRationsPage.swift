@@ -28,7 +28,8 @@ extension ClassRationsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let schoolClass = try visit.uuid("class")
         let today = visit.today
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), RationsForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = RationsForm.inputs
         let read = try await database.read { tx -> (ClassRecord, [ServedRation], ServedRation?, [(child: ChildRecord, ration: String?)]) in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let pupils = try Directory.pupils(of: schoolClass, in: tx)

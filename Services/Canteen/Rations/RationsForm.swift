@@ -18,7 +18,8 @@ struct RationsForm {
 
     func choose(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let today = visit.today
         let gone = visit.tr("The menu has this ration no more.")
         try await database.transaction { tx in

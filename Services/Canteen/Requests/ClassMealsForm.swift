@@ -26,11 +26,14 @@ struct ClassMealsForm {
     /// Writes only the ticks that this reader changed, so that a colleague's changes to other children stay.
     func order(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         guard let day = reader[inputs.day] else { throw Problem.badRequest }
         let isStanding = reader[inputs.isStanding] ?? false
         let (ticked, tickedBefore, shown) = try reader.read(inputs.eats, inputs.was, inputs.seen)
-        let (eats, was, seen) = (Set(ticked), Set(tickedBefore), Set(shown))
+        let eats = Set(ticked)
+        let was = Set(tickedBefore)
+        let seen = Set(shown)
         let everybody: MealKind? = reader[inputs.forEverybody]
         let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
         try await database.transaction { tx in

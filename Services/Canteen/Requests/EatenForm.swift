@@ -33,7 +33,8 @@ struct EatenForm {
 
     func confirm(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         guard let day = reader[inputs.day], let meal = reader[inputs.meal] else { throw Problem.badRequest }
         let (eaten, again, second, shown) = try reader.read(inputs.eaten, inputs.again, inputs.second, inputs.shownSum)
         let confirm = ConfirmMeal(
@@ -55,7 +56,8 @@ struct EatenForm {
 
     func undo(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let (reader, inputs) = (try await visit.formReader(), Self.undoInputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.undoInputs
         guard let day = reader[inputs.day], let meal = reader[inputs.meal] else { throw Problem.badRequest }
         let sales = try reader.read(inputs.sales)
         guard !sales.isEmpty else { throw FieldErrors(["form": visit.tr("Tick whose charge to take back.")]) }

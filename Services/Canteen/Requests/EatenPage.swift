@@ -80,11 +80,14 @@ struct EatenPage: Page {
 extension EatenPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let schoolClass = try visit.uuid("class")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), EatenForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = EatenForm.inputs
         let sent = form.reader ?? visit.queryReader
         let day = sent[inputs.day] ?? visit.today
         let read = try await database.read { try Reading(schoolClass, on: day, visit, in: $0) }
-        let (record, places, rules) = (read.record, read.places, read.rules)
+        let record = read.record
+        let places = read.places
+        let rules = read.rules
         let meal = sent[inputs.meal] ?? places.meals.first ?? .lunch
         title = "\(record.name.text): \(visit.tr(meal.title))"
         address = Routes.address("/canteen/classes/{class}/eaten", schoolClass)
@@ -136,8 +139,10 @@ extension EatenPage {
     private static func summary(_ places: [Place], _ uneaten: UneatenMeals, _ visit: Visit) -> String? {
         let bills = places.compactMap(\.bill)
         guard !bills.isEmpty || places.contains(where: uneaten.contains) else { return nil }
-        let (unpaid, waiting) = (places.count(where: \.isUnpaid), bills.count { $0.state == .pending })
-        let (atTill, takenBack) = (places.count { $0.atTill != nil }, places.count { $0.bill?.isTakenBack == true && $0.atTill == nil })
+        let unpaid = places.count(where: \.isUnpaid)
+        let waiting = bills.count { $0.state == .pending }
+        let atTill = places.count { $0.atTill != nil }
+        let takenBack = places.count { $0.bill?.isTakenBack == true && $0.atTill == nil }
         let parts: [String?] = [
             visit.tr("Paid: %@", bills.count(where: \.isPaid)), unpaid == 0 ? nil : visit.tr("no money: %@", unpaid),
             waiting == 0 ? nil : visit.tr("being charged: %@", waiting), atTill == 0 ? nil : visit.tr("bought at the till: %@", atTill),

@@ -112,7 +112,8 @@ struct FamilyOrderForm {
     private static func word(_ name: String) -> Input<Bool> { Input.choice(name, among: [("yes", true, nil), ("no", false, nil)]) }
 
     func order(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         guard let (day, meal, isWanted) = try? reader.read(inputs.day, inputs.meal, inputs.isWanted) else { throw Problem.badRequest }
         let isStanding = reader[inputs.isStanding] ?? false
         let before = try await changing(visit) { child, tx in
@@ -129,7 +130,9 @@ struct FamilyOrderForm {
 
     /// Sent twice, it leaves the same words.
     func undo(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs, was) = (try await visit.formReader(), Self.inputs, Before())
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
+        let was = Before()
         guard let (day, meal, ofDay, fromDay) = try? reader.read(inputs.day, inputs.meal, was.ofDay, was.fromDay) else {
             throw Problem.badRequest
         }

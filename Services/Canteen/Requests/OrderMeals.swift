@@ -31,7 +31,8 @@ struct OrderMeals {
         // In one order, so that two who change the same class never wait in a ring.
         let choices = choices.sorted { ($0.child.uuidString, $0.meal.position) < ($1.child.uuidString, $1.meal.position) }
         guard !choices.isEmpty else { return }
-        let (children, meals) = (choices.map(\.child), choices.map(\.meal.rawValue))
+        let children = choices.map(\.child)
+        let meals = choices.map(\.meal.rawValue)
         if isStanding {
             // What holds from today on holds today too.
             try transaction.execute(

@@ -23,7 +23,8 @@ struct OrderRulesForm {
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let rules = OrderRules(
             closesAt: try reader.read(inputs.closesAt), isDayBefore: reader[inputs.isDayBefore] ?? false,
             isUneatenPaid: reader[inputs.isUneatenPaid] ?? false)

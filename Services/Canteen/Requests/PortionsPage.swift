@@ -140,7 +140,8 @@ extension Portions {
     }
 
     private static func touched(_ places: [Place], _ visit: Visit) -> String? {
-        var (matching, unchecked): ([String], [String]) = ([], [])
+        var matching: [String] = []
+        var unchecked: [String] = []
         for place in places {
             for dish in place.served.meal.dishes {
                 guard let warning = AllergyWarning(dish, for: place.diets) else { continue }
@@ -167,7 +168,8 @@ extension Portions {
 
 extension PortionsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), OrderRulesForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = OrderRulesForm.inputs
         let (day, neighbours, rules, portions, waiting, unchecked) = try await database.read { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)

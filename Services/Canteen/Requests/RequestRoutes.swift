@@ -11,7 +11,8 @@ struct RequestRoutes {
     let pages: Pages
 
     func add(to book: inout RouteBook) {
-        let (database, pages) = (database, pages)
+        let database = database
+        let pages = pages
         let orders = ClassMealsForm(database: database)
         let eaten = EatenForm(database: database, outbox: outbox)
         let rules = OrderRulesForm(database: database, outbox: outbox)

@@ -90,7 +90,8 @@ enum WhenChildIsAway {
     private static func told(
         _ id: UUID, _ version: Int64, at: Date, about note: AbsenceNoteChanged, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> MealsCancelled {
-        var (saved, late): ([CancelledMeal], [CancelledMeal]) = ([], [])
+        var saved: [CancelledMeal] = []
+        var late: [CancelledMeal] = []
         if let child = try Directory.child(note.personID, in: transaction) {
             let days = try transaction.rows(
                 """

@@ -24,7 +24,8 @@ struct SellAnew {
         let amount = items.map { $0.price * $0.quantity }.total
         guard amount > .zero else { return (true, nil) }
         let id = UUID.derived(from: sale.id, "anew")
-        let (charge, meal) = (Attempt.chargeID(of: id, number: 1), MealKind.allCases.first(where: Serving.meals(among: items).contains))
+        let charge = Attempt.chargeID(of: id, number: 1)
+        let meal = MealKind.allCases.first(where: Serving.meals(among: items).contains)
         let soldBy = try transaction.first(
             """
             insert into sale (id, school_id, till_id, till_name, person_id, kind, meal, amount_kopecks, items, basket, sold_by, sold_at, day,
@@ -49,7 +50,8 @@ struct SellAnew {
         guard let without, let line = sale.items.firstIndex(where: { Serving.meals(among: [$0]) == [without] }) else {
             return (sale.items, meals)
         }
-        var (items, portions) = (sale.items, meals.portions ?? [])
+        var items = sale.items
+        var portions = meals.portions ?? []
         let item = items[line]
         items[line] = SoldItem(name: item.name, quantity: item.quantity - 1, price: item.price, parts: item.parts)
         if let place = portions.firstIndex(where: { $0.meal == without.rawValue && $0.price == item.price }) {

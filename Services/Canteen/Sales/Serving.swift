@@ -31,7 +31,9 @@ struct Serving: Sendable, Equatable {
     static func of(
         _ children: [UUID], on day: Day, withRefunded: Bool = false, in transaction: borrowing Transaction
     ) throws -> [UUID: [Serving]] {
-        let (never, hasPrice, stands): (SQL, SQL, SQL) = ("false", "s.amount_kopecks > 0", "not \(isRefunded)")
+        let never: SQL = "false"
+        let hasPrice: SQL = "s.amount_kopecks > 0"
+        let stands: SQL = "not \(isRefunded)"
         let refunded: SQL = withRefunded ? isRefunded : never
         let counts: SQL = withRefunded ? hasPrice : stands
         let found = try transaction.records(
@@ -79,7 +81,8 @@ struct Serving: Sendable, Equatable {
 
     /// What the cashier reads: «Завтрак уже списан с классом в 9:40».
     func words(_ visit: Visit) -> String {
-        let (title, time) = (visit.tr(meal.title), visit.format.time(soldAt))
+        let title = visit.tr(meal.title)
+        let time = visit.format.time(soldAt)
         guard let till else { return visit.tr("%@ was already charged with the class at %@", title, time) }
         return visit.tr("%@ was already sold at %@, %@", title, time, till.isEmpty ? visit.tr("Till") : till)
     }

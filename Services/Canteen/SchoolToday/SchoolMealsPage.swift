@@ -34,7 +34,8 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
     private static let maximumNamed = 4
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, day) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let day = visit.today
         let (records, places) = try await database.read { tx in
             guard try Directory.school(school, in: tx)?.has(module: "canteen") != false else { throw Problem.notFound }
             let records = try Directory.classes(ofSchool: school, in: tx)
@@ -52,7 +53,8 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             }
         }
         let byClass = Dictionary(grouping: places.all, by: \.schoolClass?.id)
-        let (all, first) = (counts(places.all), kinds.firstIndex(of: .lunch) ?? 0)
+        let all = counts(places.all)
+        let first = kinds.firstIndex(of: .lunch) ?? 0
         address = Routes.address("/canteen/schools/{school}/today", school)
         isDayOff = places.isDayOff && all.isEmpty
         meals = all

@@ -40,7 +40,8 @@ struct CarryRations {
     }
 
     func ofClasses(in tx: borrowing Transaction) throws {
-        let (id, school) = (change.changeID, change.schoolID)
+        let id = change.changeID
+        let school = change.schoolID
         let rows = try tx.records(
             "select class_id, ration, shift, set_at from class_ration where school_id = \(school) order by class_id for update"
         ) { row in

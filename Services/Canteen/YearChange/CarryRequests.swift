@@ -24,11 +24,13 @@ struct CarryRequests {
     ///
     /// - Parameter first: from which day on; days that are over keep their requests.
     func run(from first: Day, in tx: borrowing Transaction, at now: Date) throws {
-        let (school, children) = (change.schoolID, change.pupils.map(\.personID))
+        let school = change.schoolID
+        let children = change.pupils.map(\.personID)
         let byGrade = try MealCategory.all(of: school, in: tx).filter { $0.kind == .grade }
         guard !byGrade.isEmpty else { return }
         // The old year's category may have ended with it, and the new one's rate may begin only in September.
-        let (former, coming) = (byGrade.filter { ($0.validUntil ?? day) > day - 183 }, byGrade.filter { ($0.validUntil ?? first) >= first })
+        let former = byGrade.filter { ($0.validUntil ?? day) > day - 183 }
+        let coming = byGrade.filter { ($0.validUntil ?? first) >= first }
         func free(_ categories: [MealCategory], in schoolClass: UUID?) -> Set<MealKind> {
             guard let grade = schoolClass.flatMap({ grades[$0] }) else { return [] }
             return Set(categories.filter { $0.grades.contains(grade) }.flatMap(\.meals))
@@ -57,7 +59,8 @@ struct CarryRequests {
         let classmates = Dictionary(grouping: change.pupils, by: \.fromClassID)
         var said: [(word: Word, isWanted: Bool)] = []
         for step in change.pupils where step.toClassID != nil && step.toClassID != step.fromClassID {
-            let (had, has) = (free(former, in: step.fromClassID), free(coming, in: step.toClassID))
+            let had = free(former, in: step.fromClassID)
+            let has = free(coming, in: step.toClassID)
             for meal in had.symmetricDifference(has) {
                 let word = Word(child: step.personID, meal: meal)
                 guard !settled.contains(word) else { continue }

@@ -60,7 +60,8 @@ struct NewYearLine: Page {
             text = visit.tr("Rations and requests need no checking.")
             return
         }
-        let (ended, begun) = (review.classes.reduce(0) { $0 + $1.requestsEnded }, review.classes.reduce(0) { $0 + $1.requestsBegun })
+        let ended = review.classes.reduce(0) { $0 + $1.requestsEnded }
+        let begun = review.classes.reduce(0) { $0 + $1.requestsBegun }
         let requests = visit.tr("Children whose request for a free meal has ended: %@, has begun: %@.", ended, begun)
         let state =
             review.changed.isChecked

@@ -8,7 +8,8 @@ struct YearChangeRoutes {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        let (database, ofSchool) = (database, RouteSubject.school(parameter: "school"))
+        let database = database
+        let ofSchool = RouteSubject.school(parameter: "school")
         book.page("/canteen/schools/{school}/year-change", .editMenu, about: ofSchool) { try await NewYearPage(for: $0, database) }
         book.post("/canteen/schools/{school}/year-change", .editMenu, about: ofSchool) { visit in
             let school = try visit.uuid("school")

@@ -90,7 +90,8 @@ struct BookList {
         let reserved = Set(unowned.map { FileNumber(letter: $0, number: $1) })
         var bad: [ListOutcome.BadRow] = table.damage.map { .init(line: $0.line, why: $0.why) }
         let taken = Self.read(table, entries, refusing: &bad)
-        var (unchanged, strangers): (Int, [String]) = (0, [])
+        var unchanged: Int = 0
+        var strangers: [String] = []
         let claimed = Set(taken.compactMap(\.file))
         let renumbered = Set(taken.filter { $0.file != nil }.compactMap(\.entry?.personID))
         let addresses = Dictionary(taken.compactMap { row in row.entry.map { ($0.personID, row.address ?? $0.address) } }) { $1 }
@@ -151,7 +152,8 @@ struct BookList {
         for row in table.rows {
             do throws(Refused) { all.append(try read(row, among: byName)) } catch { bad.append(.init(line: row.line, why: error.why)) }
         }
-        let (byPupil, byFile) = (Dictionary(grouping: all, by: \.entry?.personID), Dictionary(grouping: all, by: \.file))
+        let byPupil = Dictionary(grouping: all, by: \.entry?.personID)
+        let byFile = Dictionary(grouping: all, by: \.file)
         var good: [Read] = []
         for row in all {
             let holder = row.file.flatMap { holders[$0] }
@@ -173,7 +175,9 @@ struct BookList {
 
     private static func read(_ row: Table.Row, among entries: [[String]: [BookEntry]]) throws(Refused) -> Read {
         if let why = kind.columns.compactMap({ row.refusal(of: $0.key) }).first { throw Refused(why) }
-        let (name, born, patronymic) = ("\(row["surname"]) \(row["given_name"])", Day(row["birth_date"]), row["patronymic"].foldedWords)
+        let name = "\(row["surname"]) \(row["given_name"])"
+        let born = Day(row["birth_date"])
+        let patronymic = row["patronymic"].foldedWords
         guard !row["surname"].foldedWords.isEmpty, !row["given_name"].foldedWords.isEmpty else {
             throw Refused(Sentence("Write the surname and the name."))
         }
@@ -185,7 +189,8 @@ struct BookList {
         let fitting = alike.filter { born == nil || $0.birthDate == born }
         guard fitting.count < 2 else { throw Refused(Sentence("Several pupils fit this row: write the patronymic and the birth date.")) }
         guard alike.isEmpty || !fitting.isEmpty else { throw Refused(Sentence("The pupil of this name has another birth date.")) }
-        let (written, address) = (row["file_number"], row["address"])
+        let written = row["file_number"]
+        let address = row["address"]
         let file = FileNumber(written, surname: row["surname"])
         guard written.isEmpty || file != nil else { throw Refused(Sentence("Write a letter and a number, like К-41.")) }
         guard file != nil || !address.isEmpty else { throw Refused(Sentence("The row has neither a number nor an address.")) }
@@ -195,7 +200,8 @@ struct BookList {
     }
 
     private func store(at school: UUID, _ outbox: Outbox, in tx: borrowing Transaction) throws {
-        let (people, addresses): ([UUID?], [String?]) = (rows.map(\.entry?.personID), rows.map(\.address))
+        let people: [UUID?] = rows.map(\.entry?.personID)
+        let addresses: [String?] = rows.map(\.address)
         try tx.execute("delete from book_entry where school_id = \(school) and person_id = any(\(people.compactMap(\.self)))")
         try tx.execute(
             """

@@ -107,7 +107,8 @@ struct BookEntryPage: Page {
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
         let visit = form.visit
-        let (id, school) = (try visit.uuid("person"), try SchoolOfOrders(visit, in: tx))
+        let id = try visit.uuid("person")
+        let school = try SchoolOfOrders(visit, in: tx)
         guard let entry = try BookEntry.all(of: school.id, where: "b.person_id = \(id)", in: tx).first else { throw Problem.notFound }
         (title, file) = (entry.name.full, visit.tr("Personal file %@", entry.file.description))
         back = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": entry.file.letter])

@@ -12,7 +12,8 @@ struct BookRoutes: Sendable {
     let pages: Pages
 
     func add(to book: inout RouteBook) {
-        let (database, school) = (cabinet.database, RouteSubject.school(parameter: "school"))
+        let database = cabinet.database
+        let school = RouteSubject.school(parameter: "school")
         book.page("/identity/schools/{school}/alphabetical-book", .keepOrders, about: school, inputs: BookPage.search.and(BookPage.letter))
         {
             try await cabinet.read(BookPage.self, $0)

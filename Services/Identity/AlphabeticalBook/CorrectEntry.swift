@@ -15,7 +15,9 @@ struct CorrectEntry: Sendable {
     static let inputs = EntryInputs()
 
     static func answer(_ visit: Visit, _ forms: OrderForms) async throws -> Answer {
-        let (school, pupil, reader) = (try visit.uuid("school"), try visit.uuid("person"), try await visit.formReader())
+        let school = try visit.uuid("school")
+        let pupil = try visit.uuid("person")
+        let reader = try await visit.formReader()
         try await forms.change(visit) { tx, outbox in
             try BookEntry.lock(school, in: tx)
             guard let entry = try BookEntry.all(of: school, where: "b.person_id = \(pupil)", in: tx).first else { throw Problem.notFound }

@@ -9,7 +9,8 @@ struct CertificateDeskRoutes {
     let parts: Parts
 
     func add(to book: inout RouteBook) {
-        let (database, register) = (parts.database, RouteSubject.school(parameter: "school"))
+        let database = parts.database
+        let register = RouteSubject.school(parameter: "school")
         let forms = DeskForms(database: database, outbox: parts.outbox)
         book.get("/identity/certificates", .keepCertificates, about: .anySchool) { try await CertificateRegistersPage.answer($0, database) }
         book.page(

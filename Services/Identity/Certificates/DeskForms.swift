@@ -71,7 +71,8 @@ struct DeskForms: Sendable {
     private func decide(
         _ visit: Visit, _ read: @escaping @Sendable (RegisteredChild, FormReader) throws -> SendDecisions.Decision
     ) async throws -> Answer {
-        let (reader, id) = (try await visit.formReader(), try visit.uuid("child"))
+        let reader = try await visit.formReader()
+        let id = try visit.uuid("child")
         return .seeOther(
             try await database.transaction { tx -> String in
                 let register = try CertificateRegister.of(visit, in: tx)

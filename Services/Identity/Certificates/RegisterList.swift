@@ -93,7 +93,8 @@ struct RegisterList {
         let numbers: [String] = entries.map(\.number)
         let known = try tx.rows("select number from certificate_account where number = any(\(numbers))", as: String.self)
         let taken = Set(known)
-        let (byChild, byNumber) = (Dictionary(grouping: entries, by: \.child.id), Dictionary(grouping: entries, by: \.number))
+        let byChild = Dictionary(grouping: entries, by: \.child.id)
+        let byNumber = Dictionary(grouping: entries, by: \.number)
         for entry in entries {
             do throws(Refused) {
                 guard byChild[entry.child.id]?.count == 1 else { throw Refused(Sentence("This child stands in the list more than once.")) }
@@ -101,7 +102,8 @@ struct RegisterList {
                 let decision = try Self.decision(about: entry, taken: taken, now: now, today: register.zone.day(of: now))
                 if let decision { decisions.append(decision) } else { unchanged += 1 }
                 if entry.hadLostZeros { padded += 1 }
-                let (born, isActive) = (CellValue.day.shown(entry.child.born?.iso ?? ""), entry.isActivated || entry.child.state == .active)
+                let born = CellValue.day.shown(entry.child.born?.iso ?? "")
+                let isActive = entry.isActivated || entry.child.state == .active
                 stored.append(
                     .init([
                         ("Child", entry.child.name.full), ("Born", born), ("Certificate number", entry.number),
@@ -138,7 +140,9 @@ struct RegisterList {
         guard let born = Day(row["birth_date"]) else {
             throw Refused(Sentence("Write the birth date: a child is found by it and by his name."))
         }
-        let (surname, given, patronymic) = (row["surname"].foldedWords, row["given_name"].foldedWords, row["patronymic"].foldedWords)
+        let surname = row["surname"].foldedWords
+        let given = row["given_name"].foldedWords
+        let patronymic = row["patronymic"].foldedWords
         // A patronymic that one side lacks tells no two children apart.
         let fitting = (children[born] ?? []).filter { child in
             let own = child.name.patronymic?.foldedWords ?? []

@@ -15,7 +15,8 @@ enum WhenCertificateChanges {
 
     static func remember(_ received: [Received<CertificateAccountChanged>], in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let newest = Dictionary(received.map { ($0.event.personID, $0) }) { $0.version < $1.version ? $1 : $0 }.values
-        let (versions, accounts) = (newest.map(\.version), newest.map { $0.event.ended ? blank($0.event) : $0.event })
+        let versions = newest.map(\.version)
+        let accounts = newest.map { $0.event.ended ? blank($0.event) : $0.event }
         // Nothing is stored again about somebody who has been erased.
         let changed = try tx.rows(
             """

@@ -53,7 +53,10 @@ struct ClassAndStaffRoutes: Sendable {
     }
 
     private func closeClass(_ visit: Visit) async throws -> Answer {
-        let (id, viewer, now, outbox) = (try visit.uuid("class"), visit.viewer.personID, visit.now, cabinet.outbox)
+        let id = try visit.uuid("class")
+        let viewer = visit.viewer.personID
+        let now = visit.now
+        let outbox = cabinet.outbox
         do {
             let school = try await cabinet.database.transaction { transaction -> UUID in
                 guard let school = try transaction.first("select school_id from class where id = \(id)", as: UUID.self) else {
@@ -71,7 +74,8 @@ struct ClassAndStaffRoutes: Sendable {
     }
 
     private func staffPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> StaffEntryPage {
-        let (id, viewer) = (try visit.uuid("school"), visit.viewer.personID)
+        let id = try visit.uuid("school")
+        let viewer = visit.viewer.personID
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let name = form.name(askedAbout: Self.staff.namesake)
         let found = try await cabinet.database.read { transaction -> (String, [Role], [ListedClass], [Namesake])? in
@@ -87,7 +91,8 @@ struct ClassAndStaffRoutes: Sendable {
     }
 
     private func enterStaff(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.staff)
+        let reader = try await visit.formReader()
+        let inputs = Self.staff
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)

@@ -54,7 +54,8 @@ struct CorrectPerson: Sendable {
             try ListNumbers.give([(personID, number)], at: school, in: transaction)
         }
         var touched = TouchedPeople(people: [personID])
-        let (dates, movements) = (PupilDates(of: personID), try Movements(of: [personID], in: transaction))
+        let dates = PupilDates(of: personID)
+        let movements = try Movements(of: [personID], in: transaction)
         let since = try dates.since(in: transaction)
         if let moved = try move(in: transaction) {
             detail["class"] = moved

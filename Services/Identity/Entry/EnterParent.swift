@@ -119,7 +119,8 @@ struct KnownParent: Sendable {
     /// Those with this surname and name, whatever their patronymic.
     static func called(_ name: PersonName, at school: UUID, in transaction: borrowing Transaction) throws -> [KnownParent] {
         let key = "\(name.surname) \(name.given)"
-        let (whole, beginning) = (SQL.folded("\(key)::text"), SQL.folded("\(FindPeople.literal(key) + " %")::text"))
+        let whole = SQL.folded("\(key)::text")
+        let beginning = SQL.folded("\(FindPeople.literal(key) + " %")::text")
         return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic,

@@ -21,7 +21,8 @@ struct EntryRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let school = RouteSubject.school(parameter: "school")
-        let (newPupil, data) = ("/identity/schools/{school}/pupils/new", "/identity/people/{person}/data")
+        let newPupil = "/identity/schools/{school}/pupils/new"
+        let data = "/identity/people/{person}/data"
         book.page(newPupil, .managePeople, about: school, inputs: Self.pupil.schoolClass.and(Self.added)) { try await pupilPage($0) }
         book.form(
             newPupil, .managePeople, about: school, inputs: Self.pupil, again: { try await pupilPage($0, errors: $1) }
@@ -42,7 +43,8 @@ struct EntryRoutes: Sendable {
     // MARK: Pupils
 
     private func pupilPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> PupilEntryPage {
-        let (id, added) = (try visit.uuid("school"), visit.query(Self.added))
+        let id = try visit.uuid("school")
+        let added = visit.query(Self.added)
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let name = form.name(askedAbout: Self.pupil.namesake)
         typealias Added = (id: UUID, name: PersonName, classID: UUID, className: ClassName)
@@ -70,7 +72,8 @@ struct EntryRoutes: Sendable {
     }
 
     private func enterPupil(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.pupil)
+        let reader = try await visit.formReader()
+        let inputs = Self.pupil
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
@@ -107,7 +110,8 @@ struct EntryRoutes: Sendable {
     }
 
     private func correct(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.correction)
+        let reader = try await visit.formReader()
+        let inputs = Self.correction
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)

@@ -31,7 +31,8 @@ struct Namesake: Sendable, Equatable {
     /// Pupils of the school, or people with a role there, who have this surname and name, whatever their patronymic.
     static func find(_ name: PersonName, kind: String, at school: UUID, in transaction: borrowing Transaction) throws -> [Namesake] {
         let key = "\(name.surname) \(name.given)"
-        let (whole, beginning) = (SQL.folded("\(key)::text"), SQL.folded("\(FindPeople.literal(key) + " %")::text"))
+        let whole = SQL.folded("\(key)::text")
+        let beginning = SQL.folded("\(FindPeople.literal(key) + " %")::text")
         return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter,

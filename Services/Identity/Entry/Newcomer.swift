@@ -15,7 +15,8 @@ struct Newcomer: Sendable {
     /// - Returns: his identifier.
     /// - Throws: ``EntryRefused/numberTaken``.
     func enter(in tx: borrowing Transaction) throws -> UUID {
-        let (id, number) = (UUID.v7(), try number ?? MadeNumber.next(in: tx))
+        let id = UUID.v7()
+        let number = try number ?? MadeNumber.next(in: tx)
         let claimed = try tx.execute(
             "insert into list_number (school_id, number, person_id) values (\(schoolID), \(number), \(id)) on conflict do nothing")
         guard claimed == 1 else { throw EntryRefused.numberTaken }

@@ -11,7 +11,8 @@ struct ParentRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        let (path, pupil) = ("/identity/people/{person}/parents", RouteSubject.child(parameter: "person"))
+        let path = "/identity/people/{person}/parents"
+        let pupil = RouteSubject.child(parameter: "person")
         book.page(path, .managePeople, about: pupil, inputs: EntryRoutes.done) { try await ParentsPage(for: $0, cabinet.database) }
         book.form(
             path, .managePeople, about: pupil, inputs: Self.inputs, again: { try await ParentsPage(for: $0, cabinet.database, errors: $1) }
@@ -20,7 +21,8 @@ struct ParentRoutes: Sendable {
     }
 
     private func enter(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)

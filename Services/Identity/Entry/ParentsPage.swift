@@ -56,7 +56,8 @@ struct ParentsPage: Page {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (id, inputs) = (try visit.uuid("person"), ParentRoutes.inputs)
+        let id = try visit.uuid("person")
+        let inputs = ParentRoutes.inputs
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let asked = form.name(askedAbout: inputs.namesake)
         let (pupil, listed, namesakes, invited) = try await database.read { tx -> (PersonName, [Listed], [KnownParent], UUID?) in

@@ -16,7 +16,9 @@ struct PersonFields: Encodable, Sendable {
     ///   - known: what is stored; nil for somebody new.
     ///   - numberHint: what a number is for, where it may be left out.
     init(_ form: FormRenderer, known: (card: PersonCard, gender: Gender)? = nil, numberHint: String) {
-        let (visit, inputs, name) = (form.visit, PersonInputs(), known?.card.name)
+        let visit = form.visit
+        let inputs = PersonInputs()
+        let name = known?.card.name
         surname = form.field(
             inputs.surname, name?.surname, hint: known == nil ? visit.tr("The whole name may be pasted here: it is taken apart.") : nil,
             isFocused: known == nil && form.errors.messages.isEmpty)

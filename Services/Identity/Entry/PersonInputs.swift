@@ -18,7 +18,8 @@ struct PersonInputs: Inputs {
     func name(in reader: FormReader, noting errors: inout FieldErrors) -> PersonName? {
         let visit = reader.visit
         let last = reader.read(surname, noting: &errors)
-        let (first, middle) = (reader.read(given, noting: &errors), reader.read(patronymic, noting: &errors))
+        let first = reader.read(given, noting: &errors)
+        let middle = reader.read(patronymic, noting: &errors)
         guard let first, let middle else { return nil }
         var name = PersonName(surname: last ?? "", given: first, patronymic: middle)
         if let last, first.isEmpty, middle.isEmpty, last.contains(" ") {

@@ -40,7 +40,8 @@ struct MunicipalStaffRoutes: Sendable {
     }
 
     private func staff(_ visit: Visit) async throws -> MunicipalStaffPage {
-        let (viewer, now) = (visit.viewer.personID, visit.now)
+        let viewer = visit.viewer.personID
+        let now = visit.now
         let all = try await cabinet.database.read { transaction in
             var all: [MunicipalStaff] = []
             for id in try SchoolsOf.keeper(viewer, [.authorisedBody], in: transaction) {
@@ -66,7 +67,8 @@ struct MunicipalStaffRoutes: Sendable {
     }
 
     private func enter(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), MunicipalStaffInputs())
+        let reader = try await visit.formReader()
+        let inputs = MunicipalStaffInputs()
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
@@ -89,7 +91,8 @@ struct MunicipalStaffRoutes: Sendable {
 
     /// The person of the address, if he works at its municipality.
     private func member(_ visit: Visit) async throws -> (municipality: UUID, person: UUID) {
-        let (id, person) = (try visit.uuid("municipality"), try visit.uuid("person"))
+        let id = try visit.uuid("municipality")
+        let person = try visit.uuid("person")
         let places = try await cabinet.database.read { try SchoolsOf.keeper(person, Role.ofMunicipalities, in: $0) }
         guard places.contains(id) else { throw Problem.notFound }
         return (id, person)

@@ -40,10 +40,13 @@ struct NewOrderPage: Page {
     let joined: String?
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
-        let (visit, inputs) = (form.visit, Self.inputs)
+        let visit = form.visit
+        let inputs = Self.inputs
         let school = try SchoolOfOrders(visit, in: tx)
         let reader = form.reader ?? visit.queryReader
-        let (kind, from, named) = (reader[inputs.kind] ?? .enrolment, reader[inputs.from], reader[inputs.pupils] ?? [])
+        let kind = reader[inputs.kind] ?? .enrolment
+        let from = reader[inputs.from]
+        let named = reader[inputs.pupils] ?? []
         let classes: [(value: UUID?, title: String)] = try ListedClass.of(school.id, in: tx).map { ($0.id, $0.name.text) }
         (title, self.school, back, self.kind, self.from) = (visit.tr(kind.title), school.name, school.orders, kind.rawValue, from)
         action = Routes.address("/identity/schools/{school}/orders/new", school.id)

@@ -15,7 +15,9 @@ struct OrderForms: Sendable {
     let cabinet: Cabinet
 
     func issue(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs, school) = (try await visit.formReader(), NewOrderPage.inputs, try visit.uuid("school"))
+        let reader = try await visit.formReader()
+        let inputs = NewOrderPage.inputs
+        let school = try visit.uuid("school")
         var errors = FieldErrors()
         let paper = inputs.line.paper.paper(in: reader, noting: &errors)
         let council = inputs.council(in: reader, noting: &errors)
@@ -47,9 +49,8 @@ struct OrderForms: Sendable {
         let person = NewOrderPage.inputs.person
         let name = person.name(in: reader, noting: &errors)
         let gender = person.gender(of: name, in: reader, noting: &errors)
-        let (born, number) = (
-            reader.read(Input.birth(on: reader.visit.today), noting: &errors), reader.read(person.number, noting: &errors)
-        )
+        let born = reader.read(Input.birth(on: reader.visit.today), noting: &errors)
+        let number = reader.read(person.number, noting: &errors)
         guard let name, let gender, let born else { return nil }
         return Newcomer(schoolID: school, name: name, gender: gender, birthDate: born, number: number)
     }
@@ -64,23 +65,28 @@ struct OrderForms: Sendable {
     }
 
     func number(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs, orders) = (try await visit.formReader(), WaitingLinesPage.inputs, try await Self.orders(visit))
+        let reader = try await visit.formReader()
+        let inputs = WaitingLinesPage.inputs
+        let orders = try await Self.orders(visit)
         var errors = FieldErrors()
-        let (lines, reason) = (reader[inputs.lines] ?? [], reader.read(inputs.reason, noting: &errors))
+        let lines = reader[inputs.lines] ?? []
+        let reason = reader.read(inputs.reason, noting: &errors)
         let paper = try inputs.paper.neededPaper(in: reader, besides: errors)
         let order = try await change(visit) { try orders.number(lines, as: paper, reason: reason, in: $0, $1) }
         return Self.saved(order: order, of: orders.schoolID)
     }
 
     func correctOrder(_ visit: Visit) async throws -> Answer {
-        let (id, orders) = (try await order(visit), try await Self.orders(visit))
+        let id = try await order(visit)
+        let orders = try await Self.orders(visit)
         let paper = try OrderPage.inputs.neededPaper(in: try await visit.formReader())
         try await change(visit) { try orders.correct(order: id, to: paper, in: $0, $1) }
         return Self.saved(order: id, of: orders.schoolID)
     }
 
     func cancelOrder(_ visit: Visit) async throws -> Answer {
-        let (id, orders) = (try await order(visit), try await Self.orders(visit))
+        let id = try await order(visit)
+        let orders = try await Self.orders(visit)
         let (keeps, released) = try await visit.formReader().read(Self.keepsPlaces, Self.released)
         if let released {
             try await change(visit) { try orders.release(released, from: id, in: $0, $1) }
@@ -91,8 +97,10 @@ struct OrderForms: Sendable {
     }
 
     func correctLine(_ visit: Visit) async throws -> Answer {
-        let (id, orders) = (try await line(visit), try await Self.orders(visit))
-        let (reader, inputs) = (try await visit.formReader(), OrderLinePage.inputs)
+        let id = try await line(visit)
+        let orders = try await Self.orders(visit)
+        let reader = try await visit.formReader()
+        let inputs = OrderLinePage.inputs
         var errors = FieldErrors()
         let paper = inputs.paper.paper(in: reader, noting: &errors)
         let (day, reason, elsewhere) = try reader.read(inputs.effective, inputs.reason, inputs.elsewhere, besides: errors)
@@ -103,7 +111,8 @@ struct OrderForms: Sendable {
     }
 
     func cancelLine(_ visit: Visit) async throws -> Answer {
-        let (id, orders) = (try await line(visit), try await Self.orders(visit))
+        let id = try await line(visit)
+        let orders = try await Self.orders(visit)
         let keeps = try await visit.formReader().read(Self.keepsPlaces)
         try await change(visit) { try orders.cancel(where: "l.id = \(id)", keepingPlaces: keeps, in: $0, $1) }
         return Self.saved(line: id, of: orders.schoolID)
@@ -125,7 +134,8 @@ struct OrderForms: Sendable {
     }
 
     private static func orders(_ visit: Visit) async throws -> ChangeOrders {
-        let (school, mayJoin) = (try visit.uuid("school"), PaperInputs().mayJoin(in: try await visit.formReader()))
+        let school = try visit.uuid("school")
+        let mayJoin = PaperInputs().mayJoin(in: try await visit.formReader())
         return ChangeOrders(schoolID: school, by: visit.viewer.personID, now: visit.now, today: visit.today, mayJoin: mayJoin)
     }
 

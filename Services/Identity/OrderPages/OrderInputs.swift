@@ -19,7 +19,8 @@ struct PaperInputs: Inputs {
 
     /// Nil where no number is written; the date alone says nothing, for the form proposes one.
     func paper(in reader: FormReader, noting errors: inout FieldErrors) -> SignedPaper? {
-        let (text, signed) = (reader.read(number, noting: &errors), reader.read(day, noting: &errors))
+        let text = reader.read(number, noting: &errors)
+        let signed = reader.read(day, noting: &errors)
         if text != nil, signed == nil, errors[day] == nil { errors[day] = reader.visit.tr("Write the date of the order.") }
         return SignedPaper(text, on: signed)
     }
@@ -60,7 +61,8 @@ struct NewOrderInputs: Inputs {
     let namesake = Input.namesake
 
     func council(in reader: FormReader, noting errors: inout FieldErrors) -> SignedPaper? {
-        let (number, day) = (reader.read(councilNumber, noting: &errors), reader.read(councilDay, noting: &errors))
+        let number = reader.read(councilNumber, noting: &errors)
+        let day = reader.read(councilDay, noting: &errors)
         if (number == nil) != (day == nil), errors[councilNumber] == nil, errors[councilDay] == nil {
             errors[councilNumber] = reader.visit.tr("Write both the number of the minutes and the date of the council, or neither.")
         }

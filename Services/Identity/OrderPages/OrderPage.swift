@@ -14,7 +14,8 @@ struct StoredOrder: Sendable {
 
     /// - Throws: `Problem.notFound` for an order of another school.
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
-        let (id, school) = (try visit.uuid("order"), try SchoolOfOrders(visit, in: tx))
+        let id = try visit.uuid("order")
+        let school = try SchoolOfOrders(visit, in: tx)
         let found = try tx.first(
             "select number, signed_on, cancelled_at is not null from pupil_order where id = \(id) and school_id = \(school.id)",
             as: String.self, Day.self, Bool.self)
@@ -39,7 +40,8 @@ struct Cancelling: Encodable, Sendable {
         let own = lines.filter { $0.line.state != .cancelled && $0.line.changeID == nil }
         guard !own.isEmpty else { return nil }
         var histories = try PupilHistories(of: own.map(\.line.personID), locking: false, in: tx)
-        let (open, ids) = (try histories.openClasses(in: tx), Set(own.map(\.line.id)))
+        let open = try histories.openClasses(in: tx)
+        let ids = Set(own.map(\.line.id))
         var kept: Set<UUID> = []
         for pupil in Array(histories.changed.keys) {
             kept.formUnion((histories.changed[pupil]?.cancel(ids, keepingPlace: false, open: open) ?? []).map(\.id))
@@ -53,7 +55,8 @@ struct Cancelling: Encodable, Sendable {
     }
 
     private static func effect(on listed: ListedLine, stays: Bool, _ visit: Visit) -> String {
-        let (line, name) = (listed.line, listed.name.listed)
+        let line = listed.line
+        let name = listed.name.listed
         guard line.state == .done else { return visit.tr("%@: nothing has happened yet, and nothing will.", name) }
         if stays {
             let why =
@@ -149,8 +152,10 @@ struct OrderLinePage: Page {
     let isOfYearChange: Bool
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
-        let (visit, inputs) = (form.visit, Self.inputs)
-        let (id, school) = (try visit.uuid("line"), try SchoolOfOrders(visit, in: tx))
+        let visit = form.visit
+        let inputs = Self.inputs
+        let id = try visit.uuid("line")
+        let school = try SchoolOfOrders(visit, in: tx)
         guard let listed = try ListedLine.all(of: school.id, where: "l.id = \(id)", in: tx).first else { throw Problem.notFound }
         let stored = listed.line
         (title, back, line) = (listed.name.full, school.orders, LineRow(listed, visit, namesOrder: true))

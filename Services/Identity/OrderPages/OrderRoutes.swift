@@ -11,13 +11,16 @@ struct OrderRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        let (database, school, forms) = (cabinet.database, RouteSubject.school(parameter: "school"), OrderForms(cabinet: cabinet))
+        let database = cabinet.database
+        let school = RouteSubject.school(parameter: "school")
+        let forms = OrderForms(cabinet: cabinet)
         book.get("/identity/orders", .keepOrders, about: .anySchool) { try await OrderSchoolsPage.answer($0, database) }
         book.page("/identity/schools/{school}/orders", .keepOrders, about: school, inputs: OrdersPage.year) { visit in
             try await database.read { try OrdersPage(for: visit, in: $0) }
         }
 
-        let (new, fresh) = ("/identity/schools/{school}/orders/new", NewOrderPage.inputs)
+        let new = "/identity/schools/{school}/orders/new"
+        let fresh = NewOrderPage.inputs
         book.page(new, .keepOrders, about: school, inputs: fresh.kind.and(fresh.from).and(fresh.pupils).and(WaitingLinesPage.all)) {
             try await cabinet.read(NewOrderPage.self, $0)
         }
@@ -25,7 +28,8 @@ struct OrderRoutes: Sendable {
             try await forms.issue($0)
         }
 
-        let (waiting, numbering) = ("/identity/schools/{school}/waiting-lines", WaitingLinesPage.inputs)
+        let waiting = "/identity/schools/{school}/waiting-lines"
+        let numbering = WaitingLinesPage.inputs
         book.page(waiting, .keepOrders, about: school, inputs: numbering.kind.and(numbering.lines).and(WaitingLinesPage.all)) {
             try await cabinet.read(WaitingLinesPage.self, $0)
         }

@@ -131,11 +131,13 @@ struct WaitingLinesPage: Page {
     let nothing: StateBlock
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
-        let (visit, inputs) = (form.visit, Self.inputs)
+        let visit = form.visit
+        let inputs = Self.inputs
         let school = try SchoolOfOrders(visit, in: tx)
         let waiting = try ListedLine.all(of: school.id, where: ListedLine.waiting, in: tx)
         let reader = form.reader ?? visit.queryReader
-        let (kind, isAll) = (reader[inputs.kind], form.reader == nil && visit.isAsked(Self.all))
+        let kind = reader[inputs.kind]
+        let isAll = form.reader == nil && visit.isAsked(Self.all)
         let ticked = Set(reader[inputs.lines] ?? [])
         func address(_ kind: OrderKind?, all: Bool = false) -> String {
             Routes.address(

@@ -13,7 +13,8 @@ struct CarryOutLines: Sendable {
     /// - Returns: the lines that are done by this; those that have lapsed are not among them.
     func run(_ touched: inout TouchedPeople, _ outbox: Outbox, in tx: borrowing Transaction) throws -> [OrderLine] {
         var histories = try PupilHistories(ofLines: lines, in: tx)
-        let (open, wanted) = (try histories.openClasses(in: tx), Set(lines))
+        let open = try histories.openClasses(in: tx)
+        let wanted = Set(lines)
         for line in histories.lines where wanted.contains(line.id) { histories.changed[line.personID]?.carryOut(line.id, open: open) }
         try histories.store(now: now, &touched, outbox, in: tx)
         return histories.changedLines.filter { $0.state == .done }
@@ -30,7 +31,8 @@ struct CancelLines: Sendable {
     /// - Returns: the lines whose movement stays, because it was asked for or the pupil has moved again since.
     func run(_ touched: inout TouchedPeople, _ outbox: Outbox, in tx: borrowing Transaction) throws -> [OrderLine] {
         var histories = try PupilHistories(ofLines: lines, in: tx)
-        let (open, wanted) = (try histories.openClasses(in: tx), Set(lines))
+        let open = try histories.openClasses(in: tx)
+        let wanted = Set(lines)
         var kept: [OrderLine] = []
         for pupil in Array(histories.changed.keys) {
             kept += histories.changed[pupil]?.cancel(wanted, keepingPlace: keepsPlaces, open: open) ?? []

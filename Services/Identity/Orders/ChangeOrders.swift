@@ -119,7 +119,8 @@ struct ChangeOrders: Sendable {
         let lines = try PupilHistories(ofLines: ids, in: tx).lines.filter { $0.orderID == order && $0.kind == kind }
         guard !lines.isEmpty else { return }
         let written = lines.flatMap { line -> [OrderLine] in
-            var (waiting, trace) = (line, line)
+            var waiting = line
+            var trace = line
             waiting.orderID = nil
             (trace.id, trace.changeID, trace.state) = (.v7(), nil, .cancelled)
             return [waiting, trace]

@@ -149,7 +149,8 @@ extension PupilHistory {
 
     /// Each school owns its days: the former one moves the end of its stay, and the next one's first day stands.
     private mutating func end(_ stay: Int, by index: Int, before day: Day) throws {
-        let (old, line) = (place.past[stay], lines[index])
+        let old = place.past[stay]
+        let line = lines[index]
         let isOvertaken = lines[..<index].contains { $0.state == .done && $0.schoolID == line.schoolID && $0.effectiveOn > day }
         guard !isOvertaken, old.from.map({ $0 < day }) ?? true else { throw OrderRefused.beforeLastMovement }
         let next = place.past.dropFirst(stay + 1).first?.from ?? place.since ?? line.effectiveOn

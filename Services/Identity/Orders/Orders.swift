@@ -52,10 +52,15 @@ enum Orders {
         guard !lines.isEmpty else { return }
         let ids: [UUID] = lines.map(\.id)
         let orders: [UUID?] = lines.map(\.orderID)
-        let (from, to): ([UUID?], [UUID?]) = (lines.map(\.fromClassID), lines.map(\.toClassID))
-        let (reasons, places): ([String?], [String?]) = (lines.map(\.reason?.rawValue), lines.map(\.elsewhere))
-        let (councils, councilDays): ([String?], [Day?]) = (lines.map(\.council?.number), lines.map(\.council?.day))
-        let (years, changes, moments): ([Int?], [UUID?], [Date?]) = (lines.map(\.year), lines.map(\.changeID), lines.map(\.doneAt))
+        let from: [UUID?] = lines.map(\.fromClassID)
+        let to: [UUID?] = lines.map(\.toClassID)
+        let reasons: [String?] = lines.map(\.reason?.rawValue)
+        let places: [String?] = lines.map(\.elsewhere)
+        let councils: [String?] = lines.map(\.council?.number)
+        let councilDays: [Day?] = lines.map(\.council?.day)
+        let years: [Int?] = lines.map(\.year)
+        let changes: [UUID?] = lines.map(\.changeID)
+        let moments: [Date?] = lines.map(\.doneAt)
         try tx.execute(
             """
             insert into order_line as l (id, school_id, person_id, kind, effective_on, order_id, from_class_id, to_class_id, reason, elsewhere,

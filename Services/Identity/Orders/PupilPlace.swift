@@ -92,8 +92,10 @@ extension PupilPlace {
             update person set ended = false, ended_at = null, ended_by = null
             where id = any(\(places.filter { !$0.hasLeft }.map(\.personID))) and ended returning id
             """, as: UUID.self)
-        let (classes, firstDays): ([UUID?], [Day?]) = (places.map(\.classID), places.map(\.since))
-        let (owners, stays) = (places.flatMap { place in place.past.map { _ in place.personID } }, places.flatMap(\.past))
+        let classes: [UUID?] = places.map(\.classID)
+        let firstDays: [Day?] = places.map(\.since)
+        let owners = places.flatMap { place in place.past.map { _ in place.personID } }
+        let stays = places.flatMap(\.past)
         let beginnings: [Day?] = stays.map(\.from)
         try tx.pipeline([
             """

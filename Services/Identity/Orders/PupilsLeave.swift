@@ -45,7 +45,8 @@ struct DismissPupil: Sendable {
     /// - Throws: ``EntryRefused``: the day may be before he came.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         var touched = TouchedPeople()
-        let (dates, movements) = (PupilDates(of: personID), try Movements(of: [personID], in: transaction))
+        let dates = PupilDates(of: personID)
+        let movements = try Movements(of: [personID], in: transaction)
         if let earlierDay, let since = try dates.since(in: transaction), earlierDay <= since { throw EntryRefused.leavesBeforeComing }
         // Whose affair it was is known only before.
         let school = try transaction.first("select school_id from pupil where person_id = \(personID) and not ended", as: UUID.self)

@@ -31,7 +31,8 @@ struct RecentReset: Sendable {
     }
 
     func sentence(_ visit: Visit) -> String {
-        let (when, who) = (visit.format.moment(at, now: visit.now), by?.full ?? visit.tr("the operator of the system"))
+        let when = visit.format.moment(at, now: visit.now)
+        let who = by?.full ?? visit.tr("the operator of the system")
         return isOfPassword
             ? visit.tr("Your password was reset: %@, %@.", when, who) : visit.tr("Your second step was reset: %@, %@.", when, who)
     }

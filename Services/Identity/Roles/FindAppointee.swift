@@ -31,7 +31,8 @@ struct FindAppointee: Sendable {
     /// Whole words and numbers count, signs do not: «школа 5» is «Школа № 5» and never «Школа № 57».
     private func namedSchool(in transaction: borrowing Transaction) throws -> (id: UUID, name: String)? {
         guard let from, !from.isEmpty else { return nil }
-        let (name, typed) = (Self.words("name"), Self.words("\(from)::text"))
+        let name = Self.words("name")
+        let typed = Self.words("\(from)::text")
         let found = try transaction.rows(
             """
             select id, name, case when code = \(from) then 0 when \(name) = \(typed) then 1 else 2 end as distance from school

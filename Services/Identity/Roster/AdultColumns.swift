@@ -56,7 +56,8 @@ enum AdultColumns: String, CaseIterable, Sendable {
 
     /// A list needs the name of one adult, whichever it is.
     var columns: [TableKind.Column] {
-        let (required, names) = (Self.parent.key(.name), names)
+        let required = Self.parent.key(.name)
+        let names = names
         return Field.allCases.map { field in
             let titles = field.words.flatMap { word in (names.genitive + names.nominative).map { "\(word) \($0)" } }
             let key = key(field)

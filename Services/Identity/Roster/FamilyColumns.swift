@@ -31,7 +31,8 @@ struct FamilyColumns {
 
     /// - Returns: nil where the file does not name a child and an adult.
     init?(_ file: TableFile, names: ColumnNames) {
-        let (families, own) = (RosterKind.families.table, names.said(of: RosterKind.families.table))
+        let families = RosterKind.families.table
+        let own = names.said(of: RosterKind.families.table)
         var said = Self.saidOfOtherLists(file, names).merging(own) { $1 }
         guard let found = FileColumns(of: file, as: families.calling(said)), found.missing.isEmpty else { return nil }
         let keys = Set(found.columns.compactMap(\.meaning))
@@ -41,7 +42,8 @@ struct FamilyColumns {
         var passed: [AdultColumns] = []
         var filled = keys
         for column in found.columns {
-            let (title, key) = (column.title, column.meaning ?? "")
+            let title = column.title
+            let key = column.meaning ?? ""
             if let adult = adults.first(where: { $0.nameKeys.contains(key) }) {
                 (left, passed) = (adult, passed + [adult])
                 continue

@@ -51,7 +51,8 @@ extension CellAccount {
     /// Names what is possible but unlikely: an age that does not fit the class, a man in the mother's column.
     mutating func noteOddities(_ children: [PupilLine], _ adults: [GuardianLine], today: Day) {
         for child in children where !(3...12).contains(today.year - child.birthDate.year - child.className.grade) {
-            let (name, year) = (child.person.name.full, "\(child.birthDate.year)")
+            let name = child.person.name.full
+            let year = "\(child.birthDate.year)"
             guess(Sentence("%@ was born in %@, which is unusual for class %@.", name, year, child.className.compact))
         }
         for adult in adults where Gender(relation: adult.relation).map({ $0 != adult.person.gender }) == true {

@@ -183,7 +183,8 @@ struct FamilyIndex {
     /// - Parameter make: a number for somebody who is new.
     /// - Returns: with the number, the contact by which he was taken for the guardian of another child.
     mutating func number(of line: GuardianLine, make: () throws -> String) throws -> (number: String, joinedBy: String?) {
-        let (key, patronymic) = (line.person.name.listed.foldedLine, line.person.name.patronymic?.folded)
+        let key = line.person.name.listed.foldedLine
+        let patronymic = line.person.name.patronymic?.folded
         let child = "\(line.pupilNumber) \(key)"
         let ways = [line.contact.phone, line.contact.email].compactMap(\.self)
         let alike = ways.flatMap { way in

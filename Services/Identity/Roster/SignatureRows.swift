@@ -45,7 +45,8 @@ enum SignatureRows {
             if (try? WrittenDay(cell)) != nil { return false }
         }
         let text = cells.joined(separator: " ")
-        let (all, hasLine) = (text.foldedWords, text.contains("___"))
+        let all = text.foldedWords
+        let hasLine = text.contains("___")
         guard let first = all.first else { return false }
         // In these columns a real row may begin with a post.
         let posts: [String] = ["role", "question", "name", "relation"] + AdultColumns.allCases.flatMap { $0.nameKeys }

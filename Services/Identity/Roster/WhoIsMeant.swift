@@ -194,7 +194,8 @@ struct WhoIsMeant: Sendable {
                     understood.bad.append(line.refused("The child with the number %@ is not taken.", written))
                     continue
                 }
-                let (isCount, isKnown) = (DoubtfulParents.isCount(written), index.numbers.contains(line.content.pupilNumber))
+                let isCount = DoubtfulParents.isCount(written)
+                let isKnown = index.numbers.contains(line.content.pupilNumber)
                 let isAnothers = name.map { index.numbers.isAnothers(line.content.pupilNumber, than: $0) } ?? false
                 if isCount, !isKnown || isAnothers, let number = name.flatMap(index.madeNumber(of:)) {
                     line.content.pupilNumber = number

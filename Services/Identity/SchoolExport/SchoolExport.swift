@@ -19,7 +19,8 @@ struct SchoolExport: Sendable {
     static func add(to book: inout RouteBook, _ cabinet: Cabinet) {
         book.file("/identity/schools/{school}/export.zip", .exportSchool, about: .school(parameter: "school"), holding: .schoolData) {
             visit in
-            let (export, name) = (SchoolExport(school: try visit.uuid("school"), visit: visit), "identity-\(visit.today.iso)")
+            let export = SchoolExport(school: try visit.uuid("school"), visit: visit)
+            let name = "identity-\(visit.today.iso)"
             let bytes = try await ZipWriter.zip(try await cabinet.database.read { try export.files(in: $0) })
             return .zipFile(bytes, name: name)
         }

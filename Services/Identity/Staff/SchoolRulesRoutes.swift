@@ -16,7 +16,8 @@ struct SchoolRulesRoutes: Sendable {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        let (school, municipality) = (RouteSubject.school(parameter: "school"), RouteSubject.school(parameter: "municipality"))
+        let school = RouteSubject.school(parameter: "school")
+        let municipality = RouteSubject.school(parameter: "municipality")
         book.page("/identity/schools/{school}/warnings", .administer, about: school) { try await WarningsPage(for: $0, database) }
         book.page("/identity/schools/{school}/rules", .administer, about: school, inputs: Self.done) {
             try await show($0, of: $0.uuid("school"), isMunicipality: false)
@@ -42,7 +43,8 @@ struct SchoolRulesRoutes: Sendable {
     }
 
     private func save(_ visit: Visit, of place: UUID) async throws -> Answer {
-        let (reader, fields) = (try await visit.formReader(), Fields())
+        let reader = try await visit.formReader()
+        let fields = Fields()
         let chosen = reader[fields.secondStep]
         let command = ChangeSchoolRules(
             school: place, needsSecondFactor: chosen == "yes" || chosen == "whole", widens: chosen == "whole",

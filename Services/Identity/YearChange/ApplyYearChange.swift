@@ -11,7 +11,8 @@ struct ApplyYearChange {
     private var change: YearChange { orders.change }
 
     func run(in tx: borrowing Transaction, _ outbox: Outbox) throws {
-        let (day, now) = (change.expectedDay, orders.now)
+        let day = change.expectedDay
+        let now = orders.now
         // Nobody is moved or dismissed between reading the plan and carrying it out.
         try tx.execute("select from pupil where school_id = \(change.schoolID) and not ended order by person_id for update")
         // The school's other orders up to this day speak of the old year's places.
@@ -40,7 +41,8 @@ struct ApplyYearChange {
 
     /// Where each pupil was, and where the orders have left him.
     private func noteSteps(_ written: YearOrders.Written, in tx: borrowing Transaction) throws {
-        let (moves, newcomers) = (written.plan.moves, written.newcomers.compactMap(\.personID))
+        let moves = written.plan.moves
+        let newcomers = written.newcomers.compactMap(\.personID)
         let from: [UUID?] = moves.map(\.pupil.classID) + newcomers.map { _ in nil }
         try tx.pipeline([
             "delete from year_change_step where change_id = \(change.id)",

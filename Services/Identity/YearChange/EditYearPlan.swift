@@ -68,7 +68,8 @@ struct EditYearPlan: Sendable {
         _ outbox: Outbox
     ) throws {
         let change = try YearChange.edit(at: school, on: today, in: tx, outbox)
-        let (plan, pupils) = (try YearPlan.read(change, in: tx), Set(pupils))
+        let plan = try YearPlan.read(change, in: tx)
+        let pupils = Set(pupils)
         let meant = plan.moves.map(\.pupil).filter { $0.classID == classID && pupils.contains($0.id) }
         guard let schoolClass = plan.classes.first(where: { $0.id == classID }), meant.count == pupils.count else {
             throw Refused.pupil(nil, .notInClass)

@@ -35,9 +35,8 @@ struct ExpectNewcomers: Sendable {
         var places: [Int: Int] = [:]
         for line in pupils { places[line.number] = Self.put(line.content, among: &expected) }
 
-        let (ofRows, ofNames) = (
-            roster.guardians.filter { $0.content.childsRow != nil }, roster.guardians.filter { $0.content.childsRow == nil }
-        )
+        let ofRows = roster.guardians.filter { $0.content.childsRow != nil }
+        let ofNames = roster.guardians.filter { $0.content.childsRow == nil }
         let adults = try meant.guardians(ofRows, beside: pupils, in: tx)
         var others = WhoIsMeant.Understood(lines: ofNames)
         try TakenNumbers(school: scope.known(in: tx).code).refuse(in: &others, NumberClaim.init, in: tx)
@@ -104,7 +103,8 @@ struct ExpectNewcomers: Sendable {
 
     /// - Returns: the child's place among the others.
     private static func put(_ line: PupilLine, among expected: inout [ExpectedPupil]) -> Int {
-        let (person, key) = (line.person, line.person.name.listed.foldedLine)
+        let person = line.person
+        let key = line.person.name.listed.foldedLine
         let number = MadeNumber.isOne(person.number) ? nil : person.number
         let known = expected.firstIndex {
             number != nil && $0.number == number || $0.birthDate == line.birthDate && $0.name.listed.foldedLine == key
@@ -124,7 +124,8 @@ struct ExpectNewcomers: Sendable {
 
     private static func put(_ line: GuardianLine, among adults: inout [ExpectedPupil.Adult]) {
         let known = adults.firstIndex { $0.name.listed.foldedLine == line.person.name.listed.foldedLine }
-        let (before, number) = (known.map { adults[$0] }, line.person.number)
+        let before = known.map { adults[$0] }
+        let number = line.person.number
         let adult = ExpectedPupil.Adult(
             number: number.isEmpty || MadeNumber.isOne(number) ? before?.number ?? "" : number, name: line.person.name,
             gender: line.person.gender, relation: line.relation.isEmpty ? before?.relation ?? "" : line.relation,

@@ -15,13 +15,16 @@ struct YearChangeForms: Sendable {
     let outbox: Outbox
 
     func begin(_ visit: Visit) async throws -> Answer {
-        let (school, today) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let today = visit.today
         try await change(visit) { _ = try YearChange.begin(at: school, on: today, in: $0, outbox) }
         return .seeOther(Routes.address("/identity/schools/{school}/year-change", school))
     }
 
     func arrange(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs, school) = (try await visit.formReader(), YearChangeRoutes.classes, try visit.uuid("school"))
+        let reader = try await visit.formReader()
+        let inputs = YearChangeRoutes.classes
+        let school = try visit.uuid("school")
         var errors = FieldErrors()
         var destinations: [UUID: ClassName?] = [:]
         for row in reader.rows(of: inputs.destination) {
@@ -51,7 +54,8 @@ struct YearChangeForms: Sendable {
     }
 
     func decide(_ visit: Visit) async throws -> Answer {
-        let (inputs, classID) = (YearChangeRoutes.decision, try visit.uuid("class"))
+        let inputs = YearChangeRoutes.decision
+        let classID = try visit.uuid("class")
         let (pupils, word, target, reason, elsewhere) = try await visit.formReader().read(
             inputs.pupils, inputs.decision, inputs.schoolClass, inputs.reason, inputs.elsewhere)
         let choice = YearDecision(rawValue: word).map { YearPlan.Choice(decision: $0, reason: reason, elsewhere: elsewhere) }
@@ -75,7 +79,9 @@ struct YearChangeForms: Sendable {
     }
 
     func expect(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs, school) = (try await visit.formReader(), YearChangeRoutes.newcomer, try visit.uuid("school"))
+        let reader = try await visit.formReader()
+        let inputs = YearChangeRoutes.newcomer
+        let school = try visit.uuid("school")
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
@@ -97,13 +103,16 @@ struct YearChangeForms: Sendable {
     }
 
     func remove(_ visit: Visit) async throws -> Answer {
-        let (ids, school) = (try await visit.formReader().read(YearChangeRoutes.removed), try visit.uuid("school"))
+        let ids = try await visit.formReader().read(YearChangeRoutes.removed)
+        let school = try visit.uuid("school")
         try await change(visit) { try editor(visit, at: school).remove(newcomers: ids, in: $0, outbox) }
         return .seeOther(Routes.address("/identity/schools/{school}/year-change/newcomers", school))
     }
 
     func confirm(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs, school) = (try await visit.formReader(), YearChangeRoutes.papers, try visit.uuid("school"))
+        let reader = try await visit.formReader()
+        let inputs = YearChangeRoutes.papers
+        let school = try visit.uuid("school")
         var errors = FieldErrors()
         let day = reader[inputs.isNow] == true ? visit.today : reader.read(inputs.day, noting: &errors)
         if day == nil, errors[inputs.day] == nil { errors[inputs.day] = visit.tr("Write the first day in the new classes.") }
@@ -154,8 +163,10 @@ struct YearChangeForms: Sendable {
     }
 
     private func parent(in reader: FormReader, noting errors: inout FieldErrors) -> GuardianLine? {
-        let (inputs, visit) = (YearChangeRoutes.newcomer, reader.visit)
-        let (written, relation) = (reader.read(inputs.parent, noting: &errors), reader.read(inputs.relation, noting: &errors))
+        let inputs = YearChangeRoutes.newcomer
+        let visit = reader.visit
+        let written = reader.read(inputs.parent, noting: &errors)
+        let relation = reader.read(inputs.relation, noting: &errors)
         let contact = RosterContact(phone: reader.read(inputs.phone, noting: &errors), email: reader.read(inputs.email, noting: &errors))
         guard written != nil || relation != nil || contact != RosterContact() else { return nil }
         guard let name = written.flatMap({ PersonName(written: $0)?.withCapitals }) else {

@@ -49,7 +49,9 @@ struct YearChangePage: Page {
     let reminder: String?
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, today, viewer) = (try visit.uuid("school"), visit.today, visit.viewer)
+        let school = try visit.uuid("school")
+        let today = visit.today
+        let viewer = visit.viewer
         let (desk, done, open, own) = try await database.read { tx in
             let desk = try YearDesk(of: school, on: today, in: tx)
             return try (
@@ -58,7 +60,8 @@ struct YearChangePage: Page {
             )
         }
         let change = desk.change
-        let (isApplied, hasRun) = (change.state == .applied, change.state == .applied || change.state == .undone)
+        let isApplied = change.state == .applied
+        let hasRun = change.state == .applied || change.state == .undone
         title = visit.tr("Change of year")
         about = desk.head(visit).about
         let links = own.map {

@@ -18,8 +18,10 @@ struct YearChangeRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        let (school, schoolClass) = (RouteSubject.school(parameter: "school"), RouteSubject.schoolClass(parameter: "class"))
-        let (database, forms) = (cabinet.database, YearChangeForms(database: cabinet.database, outbox: cabinet.outbox))
+        let school = RouteSubject.school(parameter: "school")
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
+        let database = cabinet.database
+        let forms = YearChangeForms(database: cabinet.database, outbox: cabinet.outbox)
         book.get("/identity/year-change", .changeYear, about: .anySchool) { visit in
             let viewer = visit.viewer
             guard let first = try await database.read({ try Directory.schools(of: viewer, .changeYear, in: $0) }).first else {

@@ -28,7 +28,8 @@ struct YearClassesPage: Page {
     let grades: [Grade]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, today) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let today = visit.today
         let (desk, staff) = try await database.read { try (YearDesk(of: school, on: today, in: $0), SchoolTeacher.all(at: school, in: $0)) }
         let form = try await FormRenderer(for: visit, errors: errors)
         title = visit.tr("Next year's calendar and classes")
@@ -47,8 +48,10 @@ struct YearClassesPage: Page {
 
     /// - Parameter grade: of this year; 0 for the first classes of the next.
     private static func grade(_ grade: Int, of plan: YearPlan, staff: [SchoolTeacher], unled: [ClassName], _ form: FormRenderer) -> Grade? {
-        let (visit, inputs) = (form.visit, YearChangeRoutes.classes)
-        let (present, next) = (plan.movingClasses.filter { $0.name.grade == grade }, plan.nextClasses.filter { $0.grade == grade + 1 })
+        let visit = form.visit
+        let inputs = YearChangeRoutes.classes
+        let present = plan.movingClasses.filter { $0.name.grade == grade }
+        let next = plan.nextClasses.filter { $0.grade == grade + 1 }
         guard !present.isEmpty || !next.isEmpty else { return nil }
         let destinations = present.map { schoolClass in
             form.field(

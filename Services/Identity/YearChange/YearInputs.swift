@@ -57,7 +57,8 @@ struct YearPaperInputs: Inputs {
         for kind in YearChange.Papers.kinds {
             papers.numbers[kind.rawValue] = reader.read(number.row(kind.rawValue), noting: &errors)
         }
-        let (minutes, met) = (reader.read(council, noting: &errors), reader.read(councilDay, noting: &errors))
+        let minutes = reader.read(council, noting: &errors)
+        let met = reader.read(councilDay, noting: &errors)
         papers.council = SignedPaper(minutes, on: met)
         if !papers.numbers.isEmpty, papers.signedOn == nil, errors[signed] == nil {
             errors[signed] = visit.tr("Write the date of the orders.")

@@ -38,7 +38,10 @@ struct YearNewcomersPage: Page {
     let fields: [Field]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, today, viewer, inputs) = (try visit.uuid("school"), visit.today, visit.viewer, YearChangeRoutes.newcomer)
+        let school = try visit.uuid("school")
+        let today = visit.today
+        let viewer = visit.viewer
+        let inputs = YearChangeRoutes.newcomer
         let (desk, expected, mayEnter) = try await database.read { tx in
             let desk = try YearDesk(of: school, on: today, in: tx)
             return try (

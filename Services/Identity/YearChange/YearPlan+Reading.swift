@@ -49,7 +49,8 @@ extension YearPlan {
     /// tells that only at a school that had pupils before.
     private static func pupils(of change: YearChange, in tx: borrowing Transaction) throws -> [Pupil] {
         let debts = Dictionary((change.results?.standings ?? []).map { ($0.personID, $0.debts) }) { first, _ in first }
-        let (school, summer) = (change.schoolID, change.summer)
+        let school = change.schoolID
+        let summer = change.summer
         return try tx.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, u.class_id,

@@ -167,7 +167,8 @@ struct YearPlan: Sendable {
 
     /// Why a choice cannot stand; nil when it can.
     func refusal(of choice: Choice, about pupil: Pupil, in grade: Int, withClassTo next: ClassName?) -> YearRefused? {
-        let (endsLevel, hasDebts) = (grade == 4 || grade == 9 || next == nil, !pupil.debts.isEmpty)
+        let endsLevel = grade == 4 || grade == 9 || next == nil
+        let hasDebts = !pupil.debts.isEmpty
         switch choice.decision {
         case .promoted, .conditional:
             if grade >= 12 { return .notNextGrade }

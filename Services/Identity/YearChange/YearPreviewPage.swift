@@ -38,12 +38,16 @@ struct YearPreviewPage: Page {
     let papers: [Field]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, today, inputs) = (try visit.uuid("school"), visit.today, YearChangeRoutes.papers)
+        let school = try visit.uuid("school")
+        let today = visit.today
+        let inputs = YearChangeRoutes.papers
         let (desk, staff, doubts) = try await database.read { tx in
             let desk = try YearDesk(of: school, on: today, in: tx)
             return try (desk, SchoolTeacher.all(at: school, in: tx), Doubts(desk.change, in: tx))
         }
-        let (form, change, tally) = (try await FormRenderer(for: visit, errors: errors), desk.change, desk.tally)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let change = desk.change
+        let tally = desk.tally
         title = visit.tr("Preview of the change")
         head = desk.head(visit)
         action = Routes.address("/identity/schools/{school}/year-change/preview", school)
@@ -109,7 +113,8 @@ struct YearPreviewPage: Page {
     }
 
     private static func warnings(_ desk: YearDesk, _ doubts: Doubts, _ visit: Visit) -> [String] {
-        let (results, unled) = (desk.change.results, desk.classesWithoutTeacher)
+        let results = desk.change.results
+        let unled = desk.classesWithoutTeacher
         let missing: Int = results?.standings.count { $0.missingResults > 0 } ?? 0
         let joined: [String] = (desk.tally?.classes ?? []).compactMap { next in
             let sources: [String] = desk.plan?.sources(of: next.name).map(\.name.compact) ?? []

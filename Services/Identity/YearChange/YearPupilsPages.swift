@@ -31,7 +31,8 @@ struct YearPupilsPage: Page {
     let leavers: [Row]
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, today) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let today = visit.today
         let desk = try await database.read { try YearDesk(of: school, on: today, in: $0) }
         title = visit.tr("A decision for every pupil")
         head = desk.head(visit)
@@ -82,7 +83,9 @@ struct YearClassPage: Page {
     let fields: [Field]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (id, today, inputs) = (try visit.uuid("class"), visit.today, YearChangeRoutes.decision)
+        let id = try visit.uuid("class")
+        let today = visit.today
+        let inputs = YearChangeRoutes.decision
         let (desk, name) = try await database.read { tx -> (YearDesk, ClassName) in
             guard
                 let (school, grade, letter) = try tx.first(

@@ -14,7 +14,8 @@ struct YearStep: Encodable, Sendable {
     var isOpen: Bool = false
 
     static func all(of desk: YearDesk, isJournalDone: Bool, _ visit: Visit) -> [YearStep] {
-        let (change, school) = (desk.change, desk.school)
+        let change = desk.change
+        let school = desk.school
         let isApplied = change.state == .applied
         let groups = YearStep(
             title: visit.tr("Groups, teachers, timetable"),
@@ -35,7 +36,8 @@ struct YearStep: Encodable, Sendable {
     }
 
     private static func results(_ desk: YearDesk, _ visit: Visit) -> YearStep {
-        let (results, isHead) = (desk.change.results, visit.sections.contains("periods"))
+        let results = desk.change.results
+        let isHead = visit.sections.contains("periods")
         let missing = results?.standings.count { $0.missingResults > 0 } ?? 0
         var sentences: [String] = []
         if let results {
@@ -58,7 +60,8 @@ struct YearStep: Encodable, Sendable {
     }
 
     private static func classes(_ desk: YearDesk, _ visit: Visit) -> YearStep {
-        let (results, unled) = (desk.change.results, desk.classesWithoutTeacher)
+        let results = desk.change.results
+        let unled = desk.classesWithoutTeacher
         var sentences = [visit.tr("Classes in the new year: %@.", desk.tally?.classes.count { $0.after > 0 } ?? 0)]
         var address = Routes.address("/identity/schools/{school}/year-change/classes", desk.school)
         if !unled.isEmpty, desk.plan == nil {
@@ -81,7 +84,8 @@ struct YearStep: Encodable, Sendable {
 
     /// Steps 3 to 6.
     private static func pupils(_ desk: YearDesk, _ visit: Visit) -> [YearStep] {
-        let (school, isApplied) = (desk.school, desk.plan == nil)
+        let school = desk.school
+        let isApplied = desk.plan == nil
         let isConfirmed = isApplied || desk.change.state == .scheduled
         func sentence(_ counts: (YearTally) -> [(label: String, count: Int)], or nobody: String) -> String {
             let text = desk.tally.map { visit.counts(counts($0)) } ?? ""
@@ -126,7 +130,8 @@ struct YearStep: Encodable, Sendable {
 extension Visit {
     /// When a change can take effect.
     func season(of change: YearChange) -> String {
-        let (first, last) = (format.date(change.season.lowerBound, thisYear: 0), format.date(change.season.upperBound, thisYear: 0))
+        let first = format.date(change.season.lowerBound, thisYear: 0)
+        let last = format.date(change.season.upperBound, thisYear: 0)
         return change.season.contains(today)
             ? tr("It can be applied today, or scheduled for a day until %@.", last)
             : tr("It can be applied from %@. Its day can be set ahead.", first)

@@ -47,7 +47,8 @@ struct ArchiveForms: Sendable {
     }
 
     func setTerms(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), ArchiveInputs.terms)
+        let school = try visit.uuid("school")
+        let inputs = ArchiveInputs.terms
         let (books, summaries) = try await visit.formReader().read(inputs.books, inputs.summaries)
         guard summaries >= books else {
             throw FieldErrors(inputs.summaries, visit.tr("A summary sheet is part of the journal: keep it at least as long."))
@@ -65,7 +66,8 @@ struct ArchiveForms: Sendable {
 
     /// AR-7: only after the term, and with who decided it and on what ground.
     func remove(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), ArchiveInputs.removal)
+        let school = try visit.uuid("school")
+        let inputs = ArchiveInputs.removal
         guard let year = visit.query(ArchiveInputs.year), let kind = visit.query(inputs.kind) else { throw Problem.notFound }
         let basis = try await visit.formReader().read(inputs.basis)
         try await database.transaction { tx in

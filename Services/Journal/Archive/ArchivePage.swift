@@ -88,7 +88,8 @@ extension ArchivePage {
     static func title(of year: Int, _ visit: Visit) -> String { visit.tr("School year %@", short(year)) }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, asked) = (try visit.uuid("school"), visit.query(ArchiveInputs.year))
+        let school = try visit.uuid("school")
+        let asked = visit.query(ArchiveInputs.year)
         let (all, shown, details, kept) = try await database.read { tx in
             let all = try ArchivedYear.all(of: school, in: tx)
             let shown = all.first { $0.year == asked } ?? all.first

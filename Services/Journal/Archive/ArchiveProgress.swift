@@ -27,7 +27,8 @@ struct ArchiveProgress: Encodable, Sendable, Equatable {
 
     /// Says it anew until it is over; then the page is loaded again.
     static func live(_ visit: Visit, _ database: Database, _ pages: Pages) throws -> AsyncStream<ServerEvent> {
-        let (school, year) = (try visit.uuid("school"), visit.query(ArchiveInputs.year))
+        let school = try visit.uuid("school")
+        let year = visit.query(ArchiveInputs.year)
         return AsyncStream { continuation in
             let task = Task {
                 var last: ArchiveProgress?

@@ -7,7 +7,9 @@ import Web
 /// Where heads keep the books of closed years.
 enum ArchiveRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
-        let (school, year, forms) = (RouteSubject.school(parameter: "school"), ArchiveInputs.year, ArchiveForms(database: database))
+        let school = RouteSubject.school(parameter: "school")
+        let year = ArchiveInputs.year
+        let forms = ArchiveForms(database: database)
         let zip = YearZip(database: database, pages: pages)
         book.page("/journal/schools/{school}/archive", .keepArchive, about: school, inputs: year.and(Input.saved)) {
             try await ArchivePage(for: $0, database)
@@ -20,7 +22,8 @@ enum ArchiveRoutes {
         }
         book.file("/journal/schools/{school}/archive/volumes/{volume}", .keepArchive, about: school, holding: .names(.archiveVolume)) {
             visit in
-            let (home, id) = (try visit.uuid("school"), try visit.uuid("volume"))
+            let home = try visit.uuid("school")
+            let id = try visit.uuid("volume")
             return try await database.read { tx in
                 guard let volume = try StoredVolume.all(of: home, where: "v.id = \(id)", in: tx).first else { throw Problem.notFound }
                 return try volume.answer(visit, in: tx)

@@ -105,7 +105,8 @@ struct ClassWork: Sendable, Record {
         for kind in StoredVolume.Kind.allCases where !removed.contains(kind) {
             guard kind == .book ? found.bookSource != bookSource : summary != summarySource else { continue }
             let paper = try Self.paper(kind, of: shown(), visit, in: tx)
-            let (wording, last) = (paper.wording, stored.last { $0.kind == kind })
+            let wording = paper.wording
+            let last = stored.last { $0.kind == kind }
             guard wording != last?.wording else { continue }
             found.drafts.append(Draft(kind: kind, edition: (last?.edition ?? 0) + 1, wording: wording, paper: paper))
         }

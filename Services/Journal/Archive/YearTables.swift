@@ -34,7 +34,8 @@ struct YearTables {
         only pupils: Set<UUID>? = nil, in tx: borrowing Transaction
     ) throws -> [SummedFile] {
         let source = try YearTables(year: year, of: school, in: tx)
-        var (files, names) = ([SummedFile](), [UUID: String]())
+        var files = [SummedFile]()
+        var names = [UUID: String]()
         let grades: [Int] = try tx.rows(
             "select distinct grade from result where school_id = \(school) and year = \(year) order by grade", as: Int.self)
         for table in tables {

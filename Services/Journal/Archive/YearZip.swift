@@ -39,7 +39,8 @@ struct YearZip: Sendable {
     let pages: Pages
 
     func answer(_ visit: Visit) async throws -> Answer {
-        let (school, asked) = (try visit.uuid("school"), visit.query(ArchiveInputs.year))
+        let school = try visit.uuid("school")
+        let asked = visit.query(ArchiveInputs.year)
         guard let found = try await database.read({ try ArchivedYear.find(asked, of: school, in: $0) }), found.isStored else {
             throw Problem.notFound
         }
@@ -51,8 +52,10 @@ struct YearZip: Sendable {
     private func fill(_ year: Int, of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> ZipWriter {
         let volumes = try StoredVolume.all(of: school, where: "v.year = \(year)", in: tx)
         guard let home = try Directory.school(school, in: tx), !volumes.isEmpty else { throw Problem.notFound }
-        let (visit, zip) = (Visit.unattended(at: home, now: now, pages: pages), try ZipWriter())
-        var (files, rows) = ([SummedFile](), [Index.Row]())
+        let visit = Visit.unattended(at: home, now: now, pages: pages)
+        let zip = try ZipWriter()
+        var files = [SummedFile]()
+        var rows = [Index.Row]()
         for record in try Directory.classes(Set(volumes.map(\.classID)).sorted(), in: tx).sorted(by: { $0.name < $1.name }) {
             var row = Index.Row(name: record.name.text)
             for volume in volumes where volume.classID == record.id {

@@ -34,7 +34,8 @@ extension ClubJournalPage {
     private static let shown = 12
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (inputs, form) = (ClubJournalForm.inputs, try await FormRenderer(for: visit, errors: errors))
+        let inputs = ClubJournalForm.inputs
+        let form = try await FormRenderer(for: visit, errors: errors)
         let id = try visit.uuid("group")
         let day = (try? visit.parameter("day")).flatMap { Day($0) } ?? visit.query(Self.openDay) ?? visit.today
         let key = ClubLessons.key(id, day)

@@ -78,7 +78,8 @@ struct ExportRound: RepeatedWork {
         // One read is one snapshot: what teachers write meanwhile is in none of the files.
         let (roster, tables, counts) = try await database.read { tx -> (ZipWriter, ZipWriter, SchoolExport.Summary) in
             try tx.setStatementTimeout(.seconds(120))
-            let (roster, tables) = (try ZipWriter(), try ZipWriter())
+            let roster = try ZipWriter()
+            let tables = try ZipWriter()
             let year = try ExportedYear(export.year, of: export.school, at: now, in: tx)
             let marks = try OneRosterWriter(year: year).write(to: roster, withMarks: export.withMarks, in: tx) { share in
                 progress.percent.store(Int(share * 55), ordering: .relaxed)

@@ -34,7 +34,8 @@ struct ImportGroups {
         var listed = listed
         var changed = try WholeClasses.keep(listed.classes, in: tx)
         var known = try Directory.groups(ofSchool: school, in: tx)
-        var (matched, founded) = ([Matched](), Set<UUID>())
+        var matched = [Matched]()
+        var founded = Set<UUID>()
         for group in listed.groups {
             let id = UUID.derived(from: school, "listed group \(StudyPeriods.year(of: listed.day)) \(group.code)")
             if let found = find(group, id, among: known) {
@@ -111,9 +112,11 @@ struct ImportGroups {
         var before = Dictionary(grouping: try GroupPeople.learners(of: known.map(\.id), in: tx)) { member in
             Self.key(member.personID, member.groupID, groups[member.groupID]?.kind ?? .club, groups[member.groupID]?.subject ?? "")
         }
-        var (fresh, changed) = ([Placement](), [UUID]())
+        var fresh = [Placement]()
+        var changed = [UUID]()
         for next in placements {
-            let (entry, id) = (next.entry, next.group.id)
+            let entry = next.entry
+            let id = next.group.id
             let key = Self.key(entry.person, id, next.group.kind, next.group.subject)
             let own = before[key] ?? []
             guard !own.contains(where: { $0.groupID == id && $0.isThere(on: entry.from) }) else { continue }

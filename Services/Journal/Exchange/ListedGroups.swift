@@ -73,7 +73,8 @@ struct ListedGroups {
 
     private mutating func read(_ code: String, _ rows: [Table.Row]) {
         guard let first = rows.first else { return }
-        let (subject, lines) = (first["subject"], rows.map(\.line))
+        let subject = first["subject"]
+        let lines = rows.map(\.line)
         if let why = first.refusal(of: "kind") { return refuse(lines, why) }
         guard (1...80).contains(subject.count), first["group"].count <= 80 else {
             return refuse(lines, Sentence("A group needs a subject; a subject and a title have at most 80 characters."))
@@ -88,7 +89,8 @@ struct ListedGroups {
         guard written.isEmpty || !named.isEmpty else {
             return refuse(lines, Sentence("The school has no class %@: load the people first.", String(first["classes"].prefix(40))))
         }
-        var (learners, teachers) = ([Entry](), [Entry]())
+        var learners = [Entry]()
+        var teachers = [Entry]()
         for row in rows where !(row["number"] + row["name"] + row["person_code"]).isEmpty {
             let isTeacher = row["role"] == GroupList.teacher || row["role"].isEmpty && teachersByCode[row["number"]] != nil
             guard let entry = entry(row, isTeacher: isTeacher) else { continue }
@@ -140,7 +142,8 @@ struct ListedGroups {
             refuse([row.line], Sentence("Here this number is somebody else's: %@.", name.listed), subject: subject)
             return nil
         }
-        let (from, until) = (max(day, Day(row["from"]) ?? day), Day(row["until"]))
+        let from = max(day, Day(row["from"]) ?? day)
+        let until = Day(row["until"])
         guard from <= until ?? from else {
             refuse([row.line], Sentence("The last day lies before the first."), subject: subject)
             return nil

@@ -31,7 +31,8 @@ struct GradebookForm {
             return (learners, try AssessmentRules.of(school: learners.school, in: tx))
         }
         let place = try learners.place(visit)
-        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        let inputs = Self.inputs
+        let reader = try await visit.formReader()
         let form = reader.form
         var reading = LessonEntries(whole: reader, on: place.day, by: rules)
         if learners.home.name.grade == 1 { reading.refuseMarks(visit) }

@@ -13,7 +13,8 @@ struct LessonEntries {
     ///   - day: of the lesson.
     ///   - rules: those of its school.
     init(_ reader: FormReader, on day: Day, by rules: AssessmentRules) {
-        let (inputs, visit) = (GradebookForm.inputs.cells, reader.visit)
+        let inputs = GradebookForm.inputs.cells
+        let visit = reader.visit
         for (pupil, place) in inputs.owners(in: reader) {
             let cell = inputs.cell(pupil, place: place)
             guard inputs.isChanged(cell, in: reader), let text = reader.read(cell, noting: &errors) else { continue }

@@ -36,7 +36,8 @@ struct LessonMerge {
         var works: [Int: LessonWork] = [:]
         for input in inputs.works {
             let old = input.stored(in: lesson)
-            let (title, tenths) = (value(of: input.title, now: old?.title), value(of: input.weight, now: old?.tenths))
+            let title = value(of: input.title, now: old?.title)
+            let tenths = value(of: input.weight, now: old?.tenths)
             guard title != nil || old != nil else { continue }
             var work = LessonWork(title: title)
             let usual = work.kind?.tenths ?? 10

@@ -129,7 +129,8 @@ extension LessonsPage {
 
     private static func shown(_ lesson: OwnLessons.Lesson, _ detail: String, _ missing: [OwnLessons.Part], _ visit: Visit) -> Lesson {
         let time = visit.zone.timeOfDay(of: visit.now)
-        let (isToday, starts) = (lesson.key.day == visit.today, lesson.bell?.starts ?? .midnight)
+        let isToday = lesson.key.day == visit.today
+        let starts = lesson.bell?.starts ?? .midnight
         let hasBegun = lesson.key.day < visit.today || isToday && starts <= time
         let names = missing.map { part in
             switch part {

@@ -69,8 +69,10 @@ struct OwnLessons: Sendable {
 
 extension OwnLessons {
     init(_ visit: Visit, from: Day, to: Day, in tx: borrowing Transaction) throws {
-        let (viewer, today) = (visit.viewer, visit.today)
-        var (lessons, gradebooks): ([Lesson], [Gradebook]) = ([], [])
+        let viewer = visit.viewer
+        let today = visit.today
+        var lessons: [Lesson] = []
+        var gradebooks: [Gradebook] = []
         var meetings: [ClubTimetable.Meeting] = []
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         // Whoever has no group yet may have taken over a lesson.

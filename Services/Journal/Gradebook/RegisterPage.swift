@@ -64,7 +64,8 @@ extension RegisterPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
-        let (learners, period) = (read.learners, read.period)
+        let learners = read.learners
+        let period = read.period
         func address(_ lesson: WrittenLesson) -> String {
             TeacherAddress.gradebook(learners.classID, read.subject, lesson.day, lesson.number, group: learners.part)
         }
@@ -157,7 +158,8 @@ extension RegisterPage {
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let chosen = try Choice(visit, in: tx)
-            let (subject, period) = (chosen.subject, chosen.period)
+            let subject = chosen.subject
+            let period = chosen.period
             var learners = chosen.learners
             self.subject = subject
             periods = chosen.plan.periods
@@ -166,7 +168,8 @@ extension RegisterPage {
             lessons = try WrittenLesson.held(
                 learners.classID, group: learners.part, subject: subject, from: first, to: period.ends, in: tx)
             cells = try LessonCells.of(lessons.map(\.id), in: tx)
-            let (roll, end) = (learners.roll, period.countingDay(today: visit.today))
+            let roll = learners.roll
+            let end = period.countingDay(today: visit.today)
             lastDay = max(end, lessons.map(\.day).max() ?? end)
             learners = try learners.listing(roll.pupils(from: period.firstDay, to: lastDay).union(cells.values.flatMap(\.keys)), in: tx)
             self.learners = learners

@@ -25,7 +25,8 @@ struct RollCall {
     }
 
     static func address(of lesson: OwnLessons.Lesson) -> String {
-        let (key, number) = (lesson.key, lesson.slot.number)
+        let key = lesson.key
+        let number = lesson.slot.number
         guard lesson.isOwn else { return Routes.address("/journal/lessons/{lesson}/roll", key.lessonID) }
         if let group = key.groupID { return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/roll", group, key.day, number) }
         return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/roll", key.classID, key.day, number)

@@ -81,7 +81,8 @@ struct ClassGroupsPage: Page {
 extension ClassGroupsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
-        let (viewer, today) = (visit.viewer, visit.today)
+        let viewer = visit.viewer
+        let today = visit.today
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in try Reading(schoolClass, viewer, today, in: tx) }
         title = visit.tr("%@: groups", read.record.name.text)
@@ -121,7 +122,8 @@ extension ClassGroupsPage {
     }
 
     private static func division(_ division: SchoolDivisions.Division, _ index: Int, _ read: Reading, _ form: FormRenderer) -> Division {
-        let (inputs, visit) = (GroupInputs.placing, form.visit)
+        let inputs = GroupInputs.placing
+        let visit = form.visit
         let groups = division.groups
         let rows = read.pupils.enumerated().map { number, pupil -> Row in
             let name = pupil.listedName
@@ -141,7 +143,8 @@ extension ClassGroupsPage {
         func names(_ fits: ([UUID]) -> Bool) -> String {
             read.pupils.filter { fits(division.places[$0.id] ?? []) }.map { $0.listedName }.joined(separator: ", ")
         }
-        let (none, two) = (names { $0.isEmpty }, names { $0.count > 1 })
+        let none = names { $0.isEmpty }
+        let two = names { $0.count > 1 }
         return Division(
             id: "division-\(index)", subject: division.subject,
             columns: groups.map { group in
@@ -162,7 +165,8 @@ extension ClassGroupsPage {
     }
 
     private static func naming(_ group: GroupRecord, _ read: Reading, _ form: FormRenderer) -> Naming {
-        let (inputs, visit) = (GroupInputs.placing, form.visit)
+        let inputs = GroupInputs.placing
+        let visit = form.visit
         let input = inputs.teacher.row(group.id.text)
         let present = (read.teachers[group.id] ?? []).first?.personID
         return Naming(

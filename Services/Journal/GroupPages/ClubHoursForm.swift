@@ -27,7 +27,9 @@ struct ClubHoursForm {
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (id, reader, inputs) = (try visit.uuid("group"), try await visit.formReader(), Self.inputs)
+        let id = try visit.uuid("group")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         try await database.transaction { [outbox] tx in
             guard let group = try Directory.group(id, in: tx) else { throw Problem.notFound }
             guard try ClubTimetable.hasOwnHours(group, in: tx) else { throw Self.hoursAreElsewhere }
@@ -48,7 +50,8 @@ struct GroupHours: Encodable, Sendable, Equatable {
     let fields: [Field]
 
     init(_ hours: [ClubTimetable.Hours], on day: Day, mayChange: Bool, _ form: FormRenderer) {
-        let (inputs, visit) = (ClubHoursForm.inputs, form.visit)
+        let inputs = ClubHoursForm.inputs
+        let visit = form.visit
         let present = hours.filter { day <= $0.until ?? day }
         lines = present.compactMap { hours in
             let since = hours.from > day ? visit.tr("since %@", visit.format.date(hours.from, thisYear: day.year)) : nil

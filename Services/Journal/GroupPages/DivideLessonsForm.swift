@@ -23,7 +23,9 @@ struct DivideLessonsForm {
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (schoolClass, reader, inputs) = (try visit.uuid("class"), try await visit.formReader(), Self.inputs)
+        let schoolClass = try visit.uuid("class")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         try await database.transaction { [outbox] tx in
             guard let school = try Directory.schoolClass(schoolClass, in: tx)?.schoolID else { throw Problem.notFound }
             try StudyGroups.lock(school, in: tx)
@@ -98,7 +100,8 @@ struct DivideLessonsOffer: Encodable, Sendable, Equatable {
     init(
         _ division: DivideLessons, of schoolClass: UUID, id: String, named: [UUID: UUID], choices: [PersonRecord], _ form: FormRenderer
     ) {
-        let (inputs, visit) = (DivideLessonsForm.inputs, form.visit)
+        let inputs = DivideLessonsForm.inputs
+        let visit = form.visit
         action = Routes.address("/journal/classes/{class}/divided-lessons", schoolClass)
         hours = division.lines.map { Self.hour(of: $0, visit) }.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
             .joined(separator: "; ")

@@ -39,7 +39,8 @@ struct GroupForms {
 
     func divide(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let (inputs, reader) = (GroupInputs.dividing, try await visit.formReader())
+        let inputs = GroupInputs.dividing
+        let reader = try await visit.formReader()
         let school = try await school(ofClass: schoolClass)
         let (subject, count, deal, other, from) = try reader.read(inputs.subject, inputs.count, inputs.deal, inputs.otherClass, inputs.from)
         try await checkSpelling(ofSubject: subject, at: school, reader)
@@ -62,7 +63,8 @@ struct GroupForms {
 
     func place(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let (inputs, reader) = (GroupInputs.placing, try await visit.formReader())
+        let inputs = GroupInputs.placing
+        let reader = try await visit.formReader()
         let school = try await school(ofClass: schoolClass)
         var errors = FieldErrors()
         /// The rows that the user has edited. The others are skipped, because somebody else may have changed them meanwhile.
@@ -94,7 +96,8 @@ struct GroupForms {
 
     func found(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let (inputs, reader) = (GroupInputs.founding, try await visit.formReader())
+        let inputs = GroupInputs.founding
+        let reader = try await visit.formReader()
         let (kind, title, subject, ticked) = try reader.read(inputs.kind, inputs.title, inputs.subject, inputs.classes)
         let known = Set(try await database.read { try Directory.classes(ofSchool: school, in: $0) }.map(\.id))
         let classes = Set(ticked).intersection(known).sorted()
@@ -132,7 +135,8 @@ struct GroupForms {
 
     func appoint(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
-        let (inputs, reader) = (GroupInputs.appointing, try await visit.formReader())
+        let inputs = GroupInputs.appointing
+        let reader = try await visit.formReader()
         var errors = FieldErrors()
         let subject = group.subject ?? reader.read(inputs.subject, noting: &errors) ?? ""
         let (teacher, from) = try reader.read(inputs.teacher, inputs.from, besides: errors)
@@ -165,7 +169,8 @@ struct GroupForms {
     func join(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
         guard !group.kind.takesWholeClasses, group.kind != .subgroup else { throw Problem.notFound }
-        let (inputs, reader) = (GroupInputs.joining, try await visit.formReader())
+        let inputs = GroupInputs.joining
+        let reader = try await visit.formReader()
         let (chosen, from) = try reader.read(inputs.pupils, inputs.from)
         guard !chosen.isEmpty else { throw FieldErrors(inputs.pupils, visit.tr("Tick whoever joins the group.")) }
         try await change(group.schoolID) { tx in

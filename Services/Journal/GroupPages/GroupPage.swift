@@ -66,7 +66,8 @@ extension GroupPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let group = try visit.uuid("group")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (inputs, joining) = (GroupInputs.joining, form.ifSent(visit.path.hasSuffix("/pupils")))
+        let inputs = GroupInputs.joining
+        let joining = form.ifSent(visit.path.hasSuffix("/pupils"))
         let home = joining.reader?[inputs.home] ?? visit.query(GroupInputs.offeredClass)
         let read = try await database.read { tx in try Reading(group, visit.viewer, visit.today, home: home, in: tx) }
         let record = read.record

@@ -7,7 +7,8 @@ import Web
 enum GroupRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = GroupForms(database: database, outbox: outbox)
-        let (schoolClass, group) = (RouteSubject.schoolClass(parameter: "class"), RouteSubject.group(parameter: "group"))
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
+        let group = RouteSubject.group(parameter: "group")
         book.page("/journal/groups", .seeGroups, about: .anySchool) { try await GroupsPage(for: $0, database) }
         book.form(
             "/journal/schools/{school}/groups", .manageGroups, about: .school(parameter: "school"), inputs: GroupInputs.founding,

@@ -61,7 +61,8 @@ extension GroupsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let sent = try await FormRenderer(for: visit, errors: errors)
         let sentTo = try? visit.uuid("school")
-        let (viewer, today) = (visit.viewer, visit.today)
+        let viewer = visit.viewer
+        let today = visit.today
         let read = try await database.read { tx -> Reading in
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             let seen = Set(powers.groups(for: .seeGroups))
@@ -112,7 +113,8 @@ extension GroupsPage {
         isEmpty = parts.isEmpty
         newYears = read.turned.filter(read.managed.contains).map { Routes.address("/journal/schools/{school}/new-year", $0) }
         foundings = read.schools.filter { read.managed.contains($0.id) }.map { school in
-            let (inputs, form) = (GroupInputs.founding, sent.ifSent(school.id == sentTo))
+            let inputs = GroupInputs.founding
+            let form = sent.ifSent(school.id == sentTo)
             let chosen = Set(form.reader?[inputs.classes] ?? [])
             return Founding(
                 address: Routes.address("/journal/schools/{school}/groups", school.id),

@@ -62,7 +62,10 @@ enum WhenPlacesChange {
         let moves = try Directory.lastMoves(of: Array(places.keys), in: transaction)
         var changed: Set<UUID> = []
         for membership in memberships {
-            let (group, person, school, classes) = (membership.groupID, membership.personID, membership.schoolID, membership.classIDs)
+            let group = membership.groupID
+            let person = membership.personID
+            let school = membership.schoolID
+            let classes = membership.classIDs
             guard let place = places[person] else { continue }
             let isAtSchool = place.schoolID == school || membership.kind == GroupKind.supplementary.rawValue
             let isInClass = classes.isEmpty || place.classID.map(classes.contains) ?? false

@@ -90,7 +90,9 @@ struct CellLines {
     }
 
     private func mark(_ line: PupilLine, _ lesson: inout WriteLessons.Lesson) throws(PupilLine.Refused) {
-        let (fields, key, pupil) = (line.fields, lesson.key, line.pupil.id)
+        let fields = line.fields
+        let key = lesson.key
+        let pupil = line.pupil.id
         guard let value = CellMarks.value(fields["value"] ?? ""), rules.gives(value) else {
             throw .init("«\(fields["value"] ?? "")» is no mark from \(rules.givesOnes ? 1 : 2) to 5")
         }

@@ -48,7 +48,8 @@ struct ImportLessons {
         for line in lines {
             do throws(Refused) {
                 let slot = try Self.slot(line, held, time, taken: taken)
-                let (classID, day) = (line.schoolClass.id, line.day)
+                let classID = line.schoolClass.id
+                let day = line.day
                 taken.insert(LessonKey(classID: classID, day: day, number: slot.number))
                 // What a divided class was taught at one hour is one line, unless it names the group.
                 let twins = held.slots(of: classID, on: day).filter { other in
@@ -96,7 +97,9 @@ struct ImportLessons {
     private static func slot(
         _ line: Line, _ held: HeldLessons, _ time: ListedTime, taken: Set<LessonKey>
     ) throws(Refused) -> SchoolTimetable.Slot {
-        let (row, day, schoolClass) = (line.row, line.day, line.schoolClass)
+        let row = line.row
+        let day = line.day
+        let schoolClass = line.schoolClass
         let slots = held.slots(of: schoolClass.id, on: day)
         func isTaken(_ number: Int) -> Bool {
             row["group"].isEmpty && taken.contains(LessonKey(classID: schoolClass.id, day: day, number: number))

@@ -38,7 +38,8 @@ struct RemarkLines {
     }
 
     mutating func add(_ line: PupilLine, on day: Day) throws(PupilLine.Refused) {
-        let (fields, pupil) = (line.fields, line.pupil)
+        let fields = line.fields
+        let pupil = line.pupil
         guard let text = fields["text"], text.count <= Remark.longest else { throw .init("write up to \(Remark.longest) characters") }
         // Nothing is guessed here: what is meant for the parents must never reach the pupil.
         let reader = fields["for"]?.lowercased() ?? ""

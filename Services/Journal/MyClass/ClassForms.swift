@@ -79,7 +79,8 @@ struct ClassForms {
 
     /// BY-08: resolves a discrepancy between gate, register and notes with one press.
     func settle(_ visit: Visit) async throws -> Answer {
-        let (schoolClass, pupil) = (try visit.uuid("class"), try visit.uuid("pupil"))
+        let schoolClass = try visit.uuid("class")
+        let pupil = try visit.uuid("pupil")
         try await database.transaction { [outbox] tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx),
                 try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil })

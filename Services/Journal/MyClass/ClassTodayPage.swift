@@ -215,7 +215,8 @@ struct ReasonFields: Encodable, Sendable, Equatable {
     let isOpen: Bool
 
     init(address: String, _ pupils: [ChildRecord], _ form: FormRenderer) {
-        let (inputs, visit) = (ClassForms.inputs, form.visit)
+        let inputs = ClassForms.inputs
+        let visit = form.visit
         self.address = address
         let asked = visit.query(inputs.pupil)
         pupil = form.field(inputs.pupil, asked, among: pupils.map { ($0.id, $0.listedName) }, blank: visit.tr("Choose"))

@@ -36,7 +36,8 @@ struct ReleaseForms {
     private func give(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let (pupil, subject, days) = try await visit.formReader().read(Self.inputs.pupil, Self.inputs.subject, Self.inputs.days)
-        let (from, until) = (days.lowerBound, days.upperBound)
+        let from = days.lowerBound
+        let until = days.upperBound
         try await database.transaction { tx in
             guard try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil }),
                 try ReleasesPage.subjects(of: schoolClass, on: visit.today, in: tx).contains(subject)
@@ -55,7 +56,8 @@ struct ReleaseForms {
 
     /// From today on he takes part again; what has been stays. Pressed twice it changes nothing more.
     private func end(_ visit: Visit) async throws -> Answer {
-        let (schoolClass, id) = (try visit.uuid("class"), try visit.uuid("release"))
+        let schoolClass = try visit.uuid("class")
+        let id = try visit.uuid("release")
         try await database.transaction { tx in
             let pupils = try Directory.pupils(of: schoolClass, in: tx).map(\.id)
             try tx.execute("delete from lesson_release where id = \(id) and person_id = any(\(pupils)) and from_on >= \(visit.today)")

@@ -39,7 +39,8 @@ struct ReleasesPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (viewer, today) = (visit.viewer, visit.today)
+        let viewer = visit.viewer
+        let today = visit.today
         let (record, pupils, releases, subjects, mayGive) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let pupils = try Directory.pupils(of: schoolClass, in: tx)
@@ -61,7 +62,8 @@ struct ReleasesPage: Page {
                 ending: mayGive ? Routes.address("/journal/classes/{class}/releases/{release}/end", schoolClass, $0.id) : nil)
         }
         isEmpty = rows.isEmpty
-        let (inputs, blank) = (ReleaseForms.inputs, visit.tr("Choose"))
+        let inputs = ReleaseForms.inputs
+        let blank = visit.tr("Choose")
         giving =
             mayGive
             ? Giving(

@@ -39,7 +39,8 @@ struct NewClassPage: Page {
 extension NewClassPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let id = try visit.uuid("class")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), NewYearRoutes.exceptions)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = NewYearRoutes.exceptions
         let (record, proposal, pupils) = try await database.read { tx -> (ClassRecord, NewYearProposal?, [ChildRecord]) in
             guard let record = try Directory.schoolClass(id, in: tx) else { throw Problem.notFound }
             return try (record, NewYearProposal.latest(at: record.schoolID, in: tx), Directory.pupils(of: id, in: tx))

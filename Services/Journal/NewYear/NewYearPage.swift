@@ -43,7 +43,8 @@ extension NewYearPage {
         let school = try visit.uuid("school")
         let proposal = try await database.read { try NewYearProposal.latest(at: school, in: $0) }
         let all = proposal?.classes ?? []
-        let (open, bare) = (all.count { !$0.isTaken }, all.filter { !$0.hasWeek })
+        let open = all.count { !$0.isTaken }
+        let bare = all.filter { !$0.hasWeek }
         title = visit.tr("Groups and teachers of the new year")
         year = proposal.map { "\($0.change.year + 1)/\($0.change.year + 2)" }
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
@@ -62,7 +63,8 @@ extension NewYearPage {
 
     private static func row(_ one: NewYearProposal.NewClass, _ books: [NewYearProposal.Book], _ visit: Visit) -> Row {
         let named = books.filter { one.isTaken ? $0.teacher?.reason == .entered : $0.teacher != nil }
-        let (teachers, lacking) = (Set(named.compactMap(\.teacher?.id)).count, books.count - named.count)
+        let teachers = Set(named.compactMap(\.teacher?.id)).count
+        let lacking = books.count - named.count
         let (groups, plans) = one.isTaken ? (0, 0) : (books.count { !$0.pupils.isEmpty }, books.count { $0.plan != nil })
         let detail: [String?] = [
             NewClassPage.origin(of: one, visit), visit.tr("teachers: %@", teachers), groups == 0 ? nil : visit.tr("subgroups: %@", groups),

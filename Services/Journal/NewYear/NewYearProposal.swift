@@ -99,7 +99,8 @@ struct NewYearProposal: Sendable {
         classes = records.compactMap { record in
             guard let own = pupils[record.id], !own.isEmpty else { return nil }
             func isOwn(_ line: TimetableLine) -> Bool { groups[line.group]?.classIDs.contains(record.id) == true }
-            let (old, new) = (last.week.filter(isOwn), lines.filter(isOwn))
+            let old = last.week.filter(isOwn)
+            let new = lines.filter(isOwn)
             return NewClass(
                 record: record, pupils: own, sources: last.sources(of: own).compactMap { id in records.first { $0.id == id } },
                 isTaken: taken.contains(record.id), hasWeek: !new.isEmpty && new.count * 2 >= old.count,
@@ -209,7 +210,8 @@ struct NewYearProposal: Sendable {
     /// With its teacher and its plan. Teachers of the primary school do not follow their pupils into the fifth grade.
     private func completed(_ book: Book, of one: NewClass) -> Book {
         var book = book
-        let (subject, name) = (book.subject, one.record.name)
+        let subject = book.subject
+        let name = one.record.name
         func named(_ places: [UUID], _ reason: Book.Reason) -> (id: UUID, reason: Book.Reason)? {
             first(places.flatMap { last.teachers(of: subject, in: $0) }, reason)
         }

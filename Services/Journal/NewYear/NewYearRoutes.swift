@@ -24,7 +24,8 @@ struct NewYearRoutes: Sendable {
 
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = NewYearRoutes(database: database, outbox: outbox)
-        let (school, schoolClass) = (RouteSubject.school(parameter: "school"), RouteSubject.schoolClass(parameter: "class"))
+        let school = RouteSubject.school(parameter: "school")
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
         book.page("/journal/schools/{school}/new-year", .changeYear, about: school, inputs: Input.saved) {
             try await NewYearPage(for: $0, database)
         }
@@ -67,7 +68,9 @@ struct NewYearRoutes: Sendable {
     }
 
     private func takeClass(_ visit: Visit) async throws -> Answer {
-        let (id, reader, inputs) = (try visit.uuid("class"), try await visit.formReader(), Self.exceptions)
+        let id = try visit.uuid("class")
+        let reader = try await visit.formReader()
+        let inputs = Self.exceptions
         let (withoutGroups, withoutPlans) = try reader.read(inputs.withoutGroups, inputs.withoutPlans)
         guard let record = try await database.read({ try Directory.schoolClass(id, in: $0) }) else { throw Problem.notFound }
         return try await change(record.schoolID, visit) { proposal, tx in

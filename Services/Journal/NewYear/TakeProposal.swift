@@ -13,7 +13,8 @@ struct TakeProposal {
     ///
     /// - Returns: the groups that changed.
     func take(_ books: [NewYearProposal.Book], of classes: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
-        let (id, day) = (change.id, proposal.day)
+        let id = change.id
+        let day = proposal.day
         try tx.execute("insert into new_class (change_id, class_id) select \(id), unnest(\(classes)::uuid[]) on conflict do nothing")
         for book in books where book.isNew {
             // An undo has ended the one that was taken before.

@@ -13,7 +13,10 @@ struct TurnYear {
     ///
     /// - Returns: the groups that changed.
     func apply(on day: Day, at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
-        let (id, school, july, next) = (change.id, change.school, min(change.july, day), change.year + 1)
+        let id = change.id
+        let school = change.school
+        let july = min(change.july, day)
+        let next = change.year + 1
         let goesOn: SQL = "school_id = \(school) and (until_on is null or until_on >= \(day))"
         try tx.execute("update timetable_line set named_for = \(next) where \(goesOn) and from_on >= \(july)")
         try tx.execute(
@@ -48,7 +51,8 @@ struct TurnYear {
 
     /// A class whose week somebody has edited or brought since keeps that week whole.
     private func restoreLines(in tx: borrowing Transaction) throws {
-        let (id, school) = (change.id, change.school)
+        let id = change.id
+        let school = change.school
         let edited = try tx.rows(
             """
             select id from study_group where school_id = \(school) and class_ids && array(
@@ -67,7 +71,8 @@ struct TurnYear {
 
     /// A copy stays if a teacher has corrected it or chosen it himself.
     private func forgetPlans(in tx: borrowing Transaction) throws {
-        let (school, next) = (change.school, change.year + 1)
+        let school = change.school
+        let next = change.year + 1
         let lines: SQL = "select number, section, topic, work, homework, minutes from plan_line"
         try tx.execute("delete from plan_use where school_id = \(school) and taken_with_change = \(change.id)")
         try tx.execute(

@@ -28,7 +28,8 @@ enum OwnChild {
         let first = viewer.isPupil ? viewer.personID : asked ?? viewer.children.map(\.id).first(where: open.contains) ?? open.first
         guard let first else { throw Problem.notFound }
         let period = visit.query(query.period).flatMap { $0.wholeMatch(of: /[0-9a-z-]+/) == nil ? nil : $0 }
-        let (week, day): (Day?, Day?) = (visit.query(query.week), visit.query(query.day))
+        let week: Day? = visit.query(query.week)
+        let day: Day? = visit.query(query.day)
         return .seeOther(address(first, ["week": week, "day": day, "period": period]))
     }
 }

@@ -35,7 +35,8 @@ extension ClassPapersPage {
             let goesOn = try PaperHead.isUnfinished(shown.period, for: shown.record, today: visit.today, in: tx)
             return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx), goesOn)
         }
-        let (id, key) = (shown.record.id, shown.period.key)
+        let id = shown.record.id
+        let key = shown.period.key
         func address(_ key: String) -> String { Routes.address("/journal/classes/{class}/papers", id, query: ["period": key]) }
         title = visit.tr("Papers of the class")
         className = shown.record.name.description

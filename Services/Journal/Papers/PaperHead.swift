@@ -20,7 +20,8 @@ struct PaperHead: Sendable {
     ) throws {
         let isNamed = isIssuedToday || StudyPeriods.year(of: visit.today) <= parts.year.year
         let signers = try ReportSigners(school: id, isNamed: isNamed, visit, in: tx)
-        let (teacher, head) = (schoolClass.flatMap { signers.only(.classTeacher, of: $0.id) }, signers.only(.director))
+        let teacher = schoolClass.flatMap { signers.only(.classTeacher, of: $0.id) }
+        let head = signers.only(.director)
         let names = TeacherNames(try Directory.people([teacher, head].compactMap(\.self), in: tx)).byID
         let goesOn = shown.isYear ? visit.tr("the year is not over") : visit.tr("the period is not over")
         let unfinished = try Self.isUnfinished(shown, for: schoolClass, today: visit.today, in: tx) ? goesOn : nil

@@ -7,7 +7,8 @@ import Web
 /// Where the class journal and report cards are printed.
 enum PaperRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
-        let (schoolClass, period) = (RouteSubject.schoolClass(parameter: "class"), PeriodSwitch.input)
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
+        let period = PeriodSwitch.input
         book.report("/journal/classes/{class}/papers", .seeMarks, about: schoolClass, inputs: period) {
             try await ClassPapersPage(for: $0, database)
         }

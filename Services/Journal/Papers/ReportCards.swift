@@ -45,10 +45,12 @@ struct ReportCards {
         let id = try visit.uuid("child")
         let powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
         let shown = try ChildPeriod(of: id, key: visit.query(PeriodSwitch.input), today: visit.today, in: tx)
-        let (child, period) = (shown.child, shown.period)
+        let child = shown.child
+        let period = shown.period
         let end = period.countingDay(today: visit.today)
         let stay = end < visit.today ? try Directory.stays(ofPupils: [id], in: tx).first { $0.includes(end) } : nil
-        let (school, home) = (stay?.schoolID ?? child.schoolID, stay?.classID ?? child.classID)
+        let school = stay?.schoolID ?? child.schoolID
+        let home = stay?.classID ?? child.classID
         let record = try home.flatMap { try Directory.schoolClass($0, in: tx) }
         let className = (home == child.classID ? nil : record?.name) ?? shown.className
         var subjects: [String] = []

@@ -14,7 +14,8 @@ enum HomeworkMinutes {
 
     /// «20», «20 мин.», «1 ч 10 мин», «1,5 часа»; of «15–20» the greater.
     static func read(_ text: String) -> Int? {
-        var (sum, rest) = (0, Substring(text.foldedLine))
+        var sum = 0
+        var rest = Substring(text.foldedLine)
         if let half = rest.wholeMatch(of: /([0-4])[.,]5 ?ч[а-я.]*/), let hours = Int(half.1) { return hours * 60 + 30 }
         // A spreadsheet may write «20,0».
         if let point = rest.firstIndex(where: { $0 == "." || $0 == "," }), rest[point...].dropFirst().allSatisfy({ $0 == "0" }) {

@@ -58,8 +58,10 @@ struct PlanCourse: Sendable {
 
     /// - Parameter lessons: in their order.
     init(_ use: PlanUse, _ lessons: [PlanLesson]) {
-        var (next, places) = (1, use.places[...])
-        var (taken, left): ([ClosedRange<Int>?], [ClosedRange<Int>]) = ([], [])
+        var next = 1
+        var places = use.places[...]
+        var taken: [ClosedRange<Int>?] = []
+        var left: [ClosedRange<Int>] = []
         var lessonOfLine: [Int: Int] = [:]
         for (index, lesson) in lessons.enumerated() {
             while let place = places.first, place.lesson <= lesson {

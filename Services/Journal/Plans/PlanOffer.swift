@@ -49,7 +49,8 @@ struct PlanOffer: Sendable {
     func shown(_ written: WrittenLesson?, hasWork: Bool, mayWrite: Bool, isSubstitute: Bool, _ visit: Visit) -> Shown {
         // Once the plan's topic stands there, what else is empty was left so on purpose.
         let line = mayWrite && written?.topic != found?.line.topic ? found?.line : nil
-        let (topic, homework) = (written?.topic == nil ? line?.topic : nil, written?.homework == nil ? line?.homework : nil)
+        let topic = written?.topic == nil ? line?.topic : nil
+        let homework = written?.homework == nil ? line?.homework : nil
         return Shown(
             place: found.map { visit.tr("By the plan: № %@ of %@", Self.text($0.numbers), $0.count) }, topic: topic,
             work: hasWork || topic == nil ? nil : line?.work, homework: homework, minutes: homework == nil ? nil : line?.minutes,

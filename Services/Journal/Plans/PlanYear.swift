@@ -40,7 +40,8 @@ struct PlanYear: Sendable {
         isComplete = timetable.calendar.terms.contains { $0.starts <= last && $0.ends >= last - 75 }
         let ofSubject: SQL = subject.map { "subject = \($0)" } ?? "true"
         let unplanned = withUnplanned && subject != nil ? classes : []
-        var (uses, recorded): ([Book: PlanUse?], [Book: Set<PlanLesson>]) = ([:], [:])
+        var uses: [Book: PlanUse?] = [:]
+        var recorded: [Book: Set<PlanLesson>] = [:]
         // A lesson comes as its day of the year and its number in one integer.
         _ = try tx.records(
             """

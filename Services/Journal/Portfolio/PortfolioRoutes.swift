@@ -9,7 +9,9 @@ enum PortfolioRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         let forms = AchievementForms(database: database)
         let child = RouteSubject.child(parameter: "child")
-        let (most, inputs, done) = (AttachedFile.mostOfForm, AchievementForms.inputs, PortfolioDone.input)
+        let most = AttachedFile.mostOfForm
+        let inputs = AchievementForms.inputs
+        let done = PortfolioDone.input
         book.get("/journal/portfolio", .seePortfolio, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seePortfolio, database) { Routes.address("/journal/children/{child}/portfolio", $0, query: $1) }
         }

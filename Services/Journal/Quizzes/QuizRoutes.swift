@@ -16,7 +16,8 @@ enum QuizRoutes {
     private static func addQuestions(to book: inout RouteBook, _ database: Database) {
         let forms = QuizForms(database: database)
         let assigning = AssignQuiz(database: database)
-        let (all, one) = ("/journal/quizzes", "/journal/quizzes/{quiz}")
+        let all = "/journal/quizzes"
+        let one = "/journal/quizzes/{quiz}"
         book.page(all, .enterLessons, about: .anySchool) { try await QuizzesPage(for: $0, database) }
         book.form(
             all, .enterLessons, about: .anySchool, inputs: QuizForms.quiz.title,
@@ -52,7 +53,8 @@ enum QuizRoutes {
         let forms = QuestionListForms(database: database)
         let list = "/journal/quizzes/{quiz}/list"
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await QuestionListPage(for: visit, database, errors: errors) }
-        let (most, inputs) = (AttachedFile.mostOfForm, QuestionListForms.inputs)
+        let most = AttachedFile.mostOfForm
+        let inputs = QuestionListForms.inputs
         book.page(list, .enterLessons, about: Quiz.own) { try await QuestionListPage(for: $0, database) }
         book.form(list, .enterLessons, about: Quiz.own, most: most, inputs: inputs, again: again) { try await forms.addAtOnce($0) }
         book.page("\(list)/preview", .enterLessons, about: Quiz.own) { try await QuestionPreviewPage(for: $0, database) }
@@ -70,9 +72,9 @@ enum QuizRoutes {
     }
 
     private static func addResults(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (assigning, marks, answers) = (
-            AssignQuiz(database: database), GiveMarks(database: database, outbox: outbox), CheckAnswers(database: database)
-        )
+        let assigning = AssignQuiz(database: database)
+        let marks = GiveMarks(database: database, outbox: outbox)
+        let answers = CheckAnswers(database: database)
         let one = "/journal/quiz-results/{assigned}"
         book.page(one, .enterLessons, about: AssignedQuiz.own, inputs: Input.saved) { try await QuizResultsPage(for: $0, database) }
         let results = { @Sendable (visit: Visit, errors: FieldErrors) in try await QuizResultsPage(for: visit, database, errors: errors) }

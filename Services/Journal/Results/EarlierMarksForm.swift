@@ -21,7 +21,8 @@ struct EarlierMarksForm {
     let database: Database
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let child = try visit.uuid("child")
         try await database.transaction { tx in
             let read = try EarlierMarksPage.Reading(visit, in: tx)

@@ -34,7 +34,8 @@ struct PupilYears: Sendable {
             try tx.rows(
                 "select year, max(grade) from result where person_id = \(child.id) and not ended group by year", as: Int.self, Int.self),
             uniquingKeysWith: { $1 })
-        var (all, classes) = ([StudyPeriods.Period](), [Int: ClassName]())
+        var all = [StudyPeriods.Period]()
+        var classes = [Int: ClassName]()
         for year in past.sorted() {
             let stay = Self.stay(in: year, among: stays)
             let name = stay.flatMap { names[$0.classID] }

@@ -22,7 +22,8 @@ struct ResultHead: Sendable {
 
     /// Reads the head for the child that the request's path names.
     init(_ tab: ResultTab, for visit: Visit, in tx: borrowing Transaction) throws {
-        let (child, viewer) = (try visit.uuid("child"), visit.viewer)
+        let child = try visit.uuid("child")
+        let viewer = visit.viewer
         // First: it brings the child and his siblings along.
         let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
         // The page of all years has no period of its own; its tabs lead to the present one.

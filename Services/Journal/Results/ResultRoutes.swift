@@ -7,7 +7,8 @@ import Web
 /// The routes of report cards, period marks, control works and debts.
 enum ResultRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, reports: [any SchoolReport.Type]) {
-        let (child, period) = (RouteSubject.child(parameter: "child"), PeriodSwitch.input)
+        let child = RouteSubject.child(parameter: "child")
+        let period = PeriodSwitch.input
         book.get("/journal/results", .seeMarks, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeMarks, database) { Routes.address("/journal/children/{child}/results", $0, query: $1) }
         }
@@ -79,9 +80,8 @@ enum ResultRoutes {
             again: { try await ClassControlWorksPage(for: $0, database, errors: $1) }
         ) { try await plans.plan($0) }
         book.post("/journal/groups/{group}/control-works/{work}/withdrawal", .enterLessons, about: group) { try await plans.withdraw($0) }
-        let (requests, schoolClass) = (
-            ControlWorkRequestForms(database: database, outbox: outbox), RouteSubject.schoolClass(parameter: "class")
-        )
+        let requests = ControlWorkRequestForms(database: database, outbox: outbox)
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
         book.form(
             "/journal/classes/{class}/control-works/{work}/answer", .closePeriods, about: schoolClass,
             inputs: ControlWorkRequestForms.inputs,

@@ -122,7 +122,8 @@ struct WorkMark: Sendable, Equatable {
         let givenMarks = PupilEntries.marks(in: "mark", where: "not ended", of: people, subject: subject, from: from, to: to)
         let owedMarks = PupilEntries.marks(
             in: "owed_mark", where: "\(today)::date is not null", of: people, subject: subject, from: from, to: to)
-        var (marks, isInOrder) = ([WorkMark](), true)
+        var marks = [WorkMark]()
+        var isInOrder = true
         _ = try transaction.records(
             """
             select 'given' as kind, mark.person_id, day, subject, given_by_name as noted_by_name, given_at as noted_at,

@@ -36,7 +36,8 @@ extension AbsentPupilsPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, grade) = (try visit.uuid("school"), visit.query(Self.grade))
+        let school = try visit.uuid("school")
+        let grade = visit.query(Self.grade)
         let present = try await database.read { tx in
             let classes = try Directory.classes(ofSchool: school, in: tx).filter { grade == nil || $0.name.grade == grade }
             return ClassPresence.of(classes, try ClassToday.of(classes, on: visit.today, visit.zone, in: tx), visit)

@@ -85,7 +85,8 @@ struct CoverTable: Encodable, Sendable, Equatable {
     /// Nil when no absent teacher has a lesson today.
     init?(_ cover: DayCover, next: DayCover?, _ classes: [ClassRecord], _ people: [UUID: PersonRecord], _ visit: Visit) {
         guard !cover.lessons.isEmpty else { return nil }
-        let (open, time) = (cover.open.count, visit.zone.timeOfDay(of: visit.now))
+        let open = cover.open.count
+        let time = visit.zone.timeOfDay(of: visit.now)
         let teachers = Dictionary(grouping: cover.lessons, by: \.absence.person).map { id, lessons in
             (name: people[id]?.name, lessons: lessons, order: (-lessons.count { $0.decision == .none }, people[id]?.name.full ?? id.text))
         }.sorted { $0.order < $1.order }

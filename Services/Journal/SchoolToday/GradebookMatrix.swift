@@ -55,7 +55,8 @@ struct GradebookMatrix: Encodable, Sendable, Equatable {
         }
         // Subjects stand in the order in which pupils meet them, and then the one with more lessons first.
         let subjects = Dictionary(grouping: gradebooks.all, by: \.subject).map { subject, books in
-            let (grade, lessons) = (books.map { $0.classes[0].name.grade }.min() ?? 0, books.reduce(0) { $0 + $1.lessons })
+            let grade = books.map { $0.classes[0].name.grade }.min() ?? 0
+            let lessons = books.reduce(0) { $0 + $1.lessons }
             return (order: (grade, -lessons, subject), books: books)
         }
         rows = subjects.sorted { $0.order < $1.order }.map { order, books in

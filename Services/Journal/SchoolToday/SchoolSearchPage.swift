@@ -57,7 +57,8 @@ extension SchoolSearchPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, typed) = (try visit.uuid("school"), visit.query(Self.typed) ?? "")
+        let school = try visit.uuid("school")
+        let typed = visit.query(Self.typed) ?? ""
         let read = try await database.read { try Reading(school, today: visit.today, in: $0) }
         let readings = SchoolQuery.readings(of: typed, classes: read.gradebooks.classes.map(\.name))
         let found = readings.lazy.map { read.found($0, visit) }.first { !$0.isEmpty } ?? []

@@ -83,7 +83,8 @@ extension TeachersProgressPage {
 
     init(_ door: ReportLevel.Kind, for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { try Reading(door, visit, in: $0) }
-        let (scope, books) = (read.scope, read.keeping.gradebooks)
+        let scope = read.scope
+        let books = read.keeping.gradebooks
         let school = scope.school.id
         title = read.teacher?.name.full ?? KeepingReport.title(visit)
         report = read.report

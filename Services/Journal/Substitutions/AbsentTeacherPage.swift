@@ -61,7 +61,8 @@ extension AbsentTeacherPage {
     private static let maximumDays = 3
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("absence")
         let form = try await FormRenderer(for: visit, errors: errors)
         let (planner, absence, days) = try await database.read { tx in try AbsentTeacherReading.read(id, school, in: tx) }
         title = planner.name(absence.person)
@@ -135,7 +136,8 @@ extension AbsentTeacherPage {
             .init(decision.text, title, isChosen: decision.text == chosen)
         }
         let own = Set(meeting.lessons.map(\.key.lessonID))
-        let (together, subject) = (usual.teachers, usual.subject)
+        let together = usual.teachers
+        let subject = usual.subject
         let twins = day.twins(of: meeting).filter { !$0.slot.teachers.contains(where: day.absent.contains) }
         let capable = planner.timetable.teachers(of: subject, inYearWith: day.day)
         let busy = Set(day.held(at: meeting.hour, except: own).flatMap(\.slot.teachers)).union(day.absent)

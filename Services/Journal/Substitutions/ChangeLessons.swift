@@ -20,7 +20,8 @@ struct ChangeLessons {
         for change in changes.sorted(by: { $0.lesson < $1.lesson }) {
             try LessonKey.lock(change.lesson, in: transaction)
             let old = try LessonChange.find(lesson: change.lesson, in: transaction)
-            let (before, place) = (old?.heldID ?? change.lesson, old?.held ?? change.home)
+            let before = old?.heldID ?? change.lesson
+            let place = old?.held ?? change.home
             if change.isCancelled || change.heldID != before || change.held != place {
                 try leave(before, change, at: now, in: transaction, outbox: outbox)
             }
@@ -55,7 +56,8 @@ struct ChangeLessons {
 
     /// Moves the recorded lesson and its extra homework to the new day and number.
     private func settle(_ change: LessonChange, in transaction: borrowing Transaction, outbox: Outbox) throws {
-        let (id, held) = (change.heldID, change.held)
+        let id = change.heldID
+        let held = change.held
         try transaction.execute("update homework_task set day = \(held.day), number = \(held.number) where lesson_id = \(id)")
         let moved = try transaction.records(
             """

@@ -33,7 +33,8 @@ struct LessonChangePage: Page {
 
 extension LessonChangePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, lesson) = (try visit.uuid("school"), try visit.uuid("lesson"))
+        let school = try visit.uuid("school")
+        let lesson = try visit.uuid("lesson")
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
         let form = try await FormRenderer(for: visit, errors: errors)
         let (planner, present) = try await database.read { tx in
@@ -70,7 +71,8 @@ extension LessonChangePage {
         // Whatever there are marks in stays where it is.
         clash = form.notice(besides: fields)
         let inputs = SubstitutionForms.changed
-        let (isClash, isAsked) = (form.errors["clash"] != nil, (form.reader ?? visit.queryReader).has(inputs.swap))
+        let isClash = form.errors["clash"] != nil
+        let isAsked = (form.reader ?? visit.queryReader).has(inputs.swap)
         let isElsewhere = form.reader.map { $0[inputs.edit.day] != day || $0[inputs.edit.number] != slot.number } ?? false
         (mayPass, isSwap) = (isClash, isAsked)
         maySwap = isAsked || isClash && isElsewhere
@@ -100,7 +102,9 @@ struct LessonFieldsOfDay {
 
     /// - Parameter meeting: nil for a lesson that is to be added.
     init(_ planner: Planner, _ day: SchoolDay, _ meeting: SchoolTimetable.Meeting?, _ form: FormRenderer) {
-        let (inputs, visit, slot) = (LessonEdit.inputs, form.visit, meeting?.slot)
+        let inputs = LessonEdit.inputs
+        let visit = form.visit
+        let slot = meeting?.slot
         // The form's own hour, or the one by whose link one came.
         let asked = form.sentOrLinked(inputs.number)
         let number = asked ?? slot?.number ?? planner.timetable.bells.keys.filter { $0 > 0 }.min() ?? 1

@@ -27,7 +27,8 @@ struct SubstitutionForms {
 
     func absent(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let (reader, inputs) = (try await visit.formReader(), Self.absence)
+        let reader = try await visit.formReader()
+        let inputs = Self.absence
         let staff = try await database.read { try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: $0) }
         let chosen = reader[inputs.teacher]
         let errors = staff.contains { $0.id == chosen } ? FieldErrors() : FieldErrors(inputs.teacher, visit.tr("Choose the teacher."))
@@ -47,7 +48,8 @@ struct SubstitutionForms {
 
     /// What becomes of each of his lessons.
     func decide(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("absence")
         let reader = try await visit.formReader()
         try await database.transaction { tx in
             let (planner, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)

@@ -49,7 +49,8 @@ struct SubstitutionHoursPage: Page {
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
         let month = try await database.read { try SubstitutionMonth(visit, in: $0) }
-        let (first, next) = (month.first, month.next)
+        let first = month.first
+        let next = month.next
         let before = first - 1
         func address(_ month: Day) -> String {
             Routes.address("/journal/schools/{school}/substitution-hours", school, query: ["month": month])

@@ -122,7 +122,8 @@ extension SubstitutionsPage {
                 address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, absence.id))
         }
         hasMissing = !missing.isEmpty
-        let (inputs, absent) = (SubstitutionForms.absence, form.ifSent(!isAdding))
+        let inputs = SubstitutionForms.absence
+        let absent = form.ifSent(!isAdding)
         absence = [
             absent.field(inputs.teacher, among: planner.staff.map { ($0.id, $0.name.full) }, blank: visit.tr("choose"), id: "absent"),
             absent.field(inputs.days.first, day), absent.field(inputs.days.last),

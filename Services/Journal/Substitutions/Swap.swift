@@ -40,7 +40,8 @@ extension SchoolDay {
         for meeting: SchoolTimetable.Meeting
     ) -> (free: [Int], swaps: [(number: Int, others: [SchoolTimetable.Meeting])]) {
         let own = Set(meeting.lessons.map(\.key.lessonID))
-        var (free, swaps): ([Int], [(number: Int, others: [SchoolTimetable.Meeting])]) = ([], [])
+        var free: [Int] = []
+        var swaps: [(number: Int, others: [SchoolTimetable.Meeting])] = []
         for number in hours(of: meeting.classes) where number != meeting.slot.number {
             let swap = Swap(meeting, of: self, to: number, of: self, meeting.content, own: own)
             guard swap.clashes.isEmpty else { continue }

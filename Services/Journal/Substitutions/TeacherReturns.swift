@@ -10,7 +10,8 @@ extension SubstitutionForms {
 
     /// Changes the day on which an absent teacher returns. If it is earlier, he gets his lessons from that day back.
     func comeBack(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("absence")
         let reader = try await visit.formReader()
         let next = try await database.transaction { tx -> String in
             // Taken back already by the same form sent before.

@@ -9,7 +9,9 @@ struct RegisterRoutes {
     let outbox: Outbox
 
     func add(to book: inout RouteBook) {
-        let (database, outbox, school) = (database, outbox, RouteSubject.school(parameter: "school"))
+        let database = database
+        let outbox = outbox
+        let school = RouteSubject.school(parameter: "school")
         let terms = "/ledger/schools/{school}/certificate-terms"
         book.get("/ledger/certificate-terms", .setCertificateTerms, about: .anySchool) { try await TermsPage.lead($0, database) }
         book.page(terms, .setCertificateTerms, about: school, inputs: TermsPage.year.and(Input.saved)) {

@@ -28,7 +28,8 @@ struct ReceiptPage: Page {
 
 extension ReceiptPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (schoolID, id) = (try visit.uuid("school"), try visit.uuid("receipt"))
+        let schoolID = try visit.uuid("school")
+        let id = try visit.uuid("receipt")
         let (receipt, refusal, name) = try await database.read { tx -> (DeskReceipt, ReverseCash.Refused?, String) in
             guard let receipt = try DeskReceipt.of(id, at: schoolID, in: tx), let account = try tx.account(of: receipt.child, at: visit.now)
             else { throw Problem.notFound }

@@ -66,7 +66,8 @@ extension LeaversPage {
     }
 
     init(for visit: Visit, _ database: Database, refused: Refused? = nil, errors: FieldErrors = FieldErrors()) async throws {
-        let (sent, search) = (try await FormRenderer(for: visit, errors: errors), AccountSearch(for: visit))
+        let sent = try await FormRenderer(for: visit, errors: errors)
+        let search = AccountSearch(for: visit)
         let code: String? = sent.reader?[SettleLeaver.code] ?? search.code
         let read = try await database.read { tx -> Reading in
             let schools = try tx.deskSchools(of: visit.viewer)
@@ -150,8 +151,11 @@ extension LeaversPage.Chosen {
             let token: UUID? = form.errors[FormKey.token] == nil ? form.reader?[FormKey.token] : nil
             return LeaversPage.Way(address: address, id: token ?? .v7(), fields: fields(form), isOpen: kind == refused)
         }
-        let (school, free) = (account.schoolID, min(account.available, TransferInFamily.most))
-        let (paying, moving, taking) = (SettleLeaver.payout, SettleLeaver.transfer, SettleLeaver.debt)
+        let school = account.schoolID
+        let free = min(account.available, TransferInFamily.most)
+        let paying = SettleLeaver.payout
+        let moving = SettleLeaver.transfer
+        let taking = SettleLeaver.debt
         let payout = way(.payout, Routes.address("/ledger/schools/{school}/leavers/payouts", school)) { form in
             [
                 form.field(paying.amount, free, id: "payout-amount"),

@@ -43,7 +43,8 @@ struct SettleLeaver {
     let outbox: Outbox
 
     func payOut(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.payout)
+        let reader = try await visit.formReader()
+        let inputs = Self.payout
         let (amount, way, details, paper) = try reader.read(inputs.amount, inputs.way, inputs.details, inputs.paper)
         do {
             return try await settle(visit, reader) { [outbox] account, id, tx in
@@ -60,7 +61,8 @@ struct SettleLeaver {
     }
 
     func move(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.transfer)
+        let reader = try await visit.formReader()
+        let inputs = Self.transfer
         let (to, amount) = try reader.read(inputs.to, inputs.amount)
         let stranger = FieldErrors(inputs.to, visit.tr("Money moves only to an open account of the same family at this school."))
         do {
@@ -75,7 +77,8 @@ struct SettleLeaver {
     }
 
     func takeDebt(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.debt)
+        let reader = try await visit.formReader()
+        let inputs = Self.debt
         let (amount, receipt) = try reader.read(inputs.amount, inputs.receipt)
         do {
             return try await settle(visit, reader) { [outbox] account, id, tx in
@@ -103,7 +106,8 @@ struct SettleLeaver {
         _ visit: Visit, _ reader: FormReader, with other: UUID? = nil,
         _ act: @escaping @Sendable (Account, UUID, borrowing Transaction) throws -> Void
     ) async throws -> Answer {
-        let (school, code) = (try visit.uuid("school"), try reader.read(Self.code))
+        let school = try visit.uuid("school")
+        let code = try reader.read(Self.code)
         let id = FormKey.derived(from: reader.form, at: school, visit.now)
         let back = FieldErrors(FormKey.token, visit.tr("This pupil is at school again. Nothing was posted."))
         let number = try await database.once { tx -> String in

@@ -38,8 +38,10 @@ struct BudgetLinesPage: Page {
 
 extension BudgetLinesPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, month) = (try visit.uuid("school"), visit.mealMonth)
-        let (category, grades) = (visit.query(Self.query.category), visit.query(Self.query.grades))
+        let school = try visit.uuid("school")
+        let month = visit.mealMonth
+        let category = visit.query(Self.query.category)
+        let grades = visit.query(Self.query.grades)
         let isCorrection = visit.isAsked(Self.query.corrections)
         let (named, entries, numbers) = try await database.read { tx in
             let report = try BudgetReport(of: school, month: month, in: tx)

@@ -9,7 +9,8 @@ import Web
 extension BudgetReport {
     /// Of the school and month that a request names.
     static func asked(in visit: Visit, _ database: Database) async throws -> BudgetReport {
-        let (school, month) = (try visit.uuid("school"), visit.mealMonth)
+        let school = try visit.uuid("school")
+        let month = visit.mealMonth
         return try await database.read { try BudgetReport(of: school, month: month, in: $0) }
     }
 

@@ -48,7 +48,8 @@ struct BudgetReportPage: Page {
 extension BudgetReportPage {
     init(for visit: Visit, _ database: Database) async throws {
         let report = try await BudgetReport.asked(in: visit, database)
-        let (id, iso) = (report.school, report.month.iso)
+        let id = report.school
+        let iso = report.month.iso
         func row(_ title: String, _ figures: BudgetReport.Figures, of some: BudgetReport.Row? = nil, isCorrection: Bool = false) -> Row {
             let query: KeyValuePairs<String, (any AddressValue)?> = [
                 "month": iso, "category": some?.category, "grades": some?.grades.rawValue, "corrections": isCorrection ? 1 : nil,

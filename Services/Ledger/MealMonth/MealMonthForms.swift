@@ -31,7 +31,8 @@ struct MealMonthForms {
     let outbox: Outbox
 
     func saveSigners(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), Self.signing)
+        let school = try visit.uuid("school")
+        let inputs = Self.signing
         let (month, head, chiefAccountant, author, telephone) = try await visit.formReader()
             .read(inputs.month, inputs.head, inputs.chiefAccountant, inputs.author, inputs.telephone)
         let signers = MealSigners(head: head, chiefAccountant: chiefAccountant, author: author, telephone: telephone)
@@ -40,7 +41,8 @@ struct MealMonthForms {
     }
 
     func close(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), Self.closing)
+        let school = try visit.uuid("school")
+        let inputs = Self.closing
         let (month, expected) = try await visit.formReader().read(inputs.month, inputs.kopecks)
         let closing = CloseMealMonth(school: school, month: month, expected: expected, by: visit.viewer.personID)
         do {

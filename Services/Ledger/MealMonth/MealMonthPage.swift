@@ -97,7 +97,8 @@ extension MealMonthPage {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (id, form) = (try visit.uuid("school"), try await FormRenderer(for: visit, errors: errors))
+        let id = try visit.uuid("school")
+        let form = try await FormRenderer(for: visit, errors: errors)
         let shown = form.reader?[MealMonthForms.month].map { min($0, Month(of: visit.today)) } ?? visit.mealMonth
         let read = try await database.read { try Reading(id, shown, visit, in: $0) }
         let query: KeyValuePairs<String, (any AddressValue)?> = ["month": shown.iso]
@@ -124,7 +125,8 @@ extension MealMonthPage {
             ? nil
             : visit.trn(read.waitingRefunds, "%d request for a refund waits for the tutor", "%d requests for a refund wait for the tutor")
         (signers, isSigned) = (read.signers, read.signers.isComplete)
-        let (inputs, isEditable) = (MealMonthForms.signing, read.mayClose && read.closed == nil)
+        let inputs = MealMonthForms.signing
+        let isEditable = read.mayClose && read.closed == nil
         let fields = [
             form.field(inputs.head, read.signers.head), form.field(inputs.chiefAccountant, read.signers.chiefAccountant),
             form.field(inputs.author, read.signers.author.isEmpty ? visit.viewer.name : read.signers.author),

@@ -10,7 +10,9 @@ struct MealMonthRoutes {
     let outbox: Outbox
 
     func add(to book: inout RouteBook) {
-        let (database, school, month) = (database, RouteSubject.school(parameter: "school"), MealMonthForms.month)
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
+        let month = MealMonthForms.month
         let forms = MealMonthForms(database: database, outbox: outbox)
         book.get("/ledger/month", .seeMealMonth, about: .anySchool) { try await MealMonthPage.lead($0, database) }
         book.page("/ledger/schools/{school}/month", .seeMealMonth, about: school, inputs: month) {

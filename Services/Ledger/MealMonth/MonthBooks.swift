@@ -47,7 +47,8 @@ struct MonthBooks: Sendable {
 
     /// What was paid into the accounts of the school's pupils in a month, and what they held at its end (SM-6).
     func accounts(in month: Month, _ transaction: borrowing Transaction) throws -> [MealMonthAccount] {
-        let (start, end) = (zone.start(of: month.first), zone.start(of: month.next.first))
+        let start = zone.start(of: month.first)
+        let end = zone.start(of: month.next.first)
         return try transaction.records(
             """
             select m.person_id, since.paid_in, m.balance - since.later as balance

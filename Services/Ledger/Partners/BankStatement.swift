@@ -99,8 +99,10 @@ struct BankStatement {
 
     /// Nil for a payment that does not come in.
     private mutating func row(of document: Document) -> Sheet.Row? {
-        let (payer, payee) = (document.accounts(of: "Плательщик"), document.accounts(of: "Получатель"))
-        let (number, sum) = (String(document["Номер"].prefix(40)), document["Сумма"])
+        let payer = document.accounts(of: "Плательщик")
+        let payee = document.accounts(of: "Получатель")
+        let number = String(document["Номер"].prefix(40))
+        let sum = document["Сумма"]
         let day = document["ДатаПоступило"].isEmpty ? document["Дата"] : document["ДатаПоступило"]
         let place = Sentence("Payment %@ of %@, %@ ₽", number, String(day.prefix(20)), String(CellValue.decimal.shown(sum).prefix(20)))
         let isToUs = !own.isDisjoint(with: payee)
@@ -134,7 +136,8 @@ struct BankStatement {
     /// The one account number in the purpose of a payment: ten digits that are not called a tax number, a phone or a contract.
     static func account(in purpose: String) -> String? {
         var found: Set<String> = []
-        var (label, words) = ("", purpose.prefix(1000).lowercased().split { !$0.isLetter && !$0.isNumber }[...])
+        var label = ""
+        var words = purpose.prefix(1000).lowercased().split { !$0.isLetter && !$0.isNumber }[...]
         while let word = words.popFirst() {
             let letters = word.prefix(while: \.isLetter)
             if !letters.isEmpty { label = String(letters) }

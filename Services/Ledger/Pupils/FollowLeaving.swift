@@ -13,7 +13,8 @@ struct FollowLeaving {
     let account: Account
 
     func run(in tx: borrowing Transaction) throws {
-        let (id, today) = (account.id, account.today)
+        let id = account.id
+        let today = account.today
         let leftOn: Day? = try tx.first("select left_on from meals_account where id = \(id)", as: Day?.self) ?? nil
         let told: Day? = pupil.pastClasses?.last?.until.adding(days: 1)
         let away: Day? = pupil.ended ? .some(told ?? leftOn ?? today) : nil

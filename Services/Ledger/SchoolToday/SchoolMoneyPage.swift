@@ -28,7 +28,8 @@ struct SchoolMoney: Encodable, Sendable {
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
-        let (from, until) = (visit.zone.start(of: visit.today), visit.zone.start(of: visit.today + 1))
+        let from = visit.zone.start(of: visit.today)
+        let until = visit.zone.start(of: visit.today + 1)
         let (lines, debts) = try await database.read { tx in
             guard try Directory.school(school, in: tx)?.has(module: "wallet") != false else { throw Problem.notFound }
             return try (

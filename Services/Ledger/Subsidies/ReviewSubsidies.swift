@@ -74,7 +74,8 @@ extension Transaction {
     /// - Parameter usualSchool: Whose calendar counts until Directory knows the child; a subsidy stays with the school that entered it.
     func schoolDays(of child: UUID, at usualSchool: UUID, in period: ClosedRange<Day>) throws -> [Day: Bool] {
         let pupil = try Directory.child(child, in: self)
-        let (school, schoolClass) = (pupil?.schoolID ?? usualSchool, pupil?.classID)
+        let school = pupil?.schoolID ?? usualSchool
+        let schoolClass = pupil?.classID
         let calendar = try Directory.schoolDays(of: school, in: self)
         let exceptions = try rows(
             """

@@ -104,7 +104,8 @@ extension ActLinesPage {
     /// By account numbers, for the accountant.
     static func movements(for visit: Visit, _ database: Database) async throws -> ActLinesPage {
         let figure = try ActLines(for: visit)
-        let (day, page) = (visit.query(ActLines.day) ?? visit.today, LatestRows(for: visit, forPrograms: 1000))
+        let day = visit.query(ActLines.day) ?? visit.today
+        let page = LatestRows(for: visit, forPrograms: 1000)
         let all = try await database.read { try $0.mealMovements(of: figure.school, in: figure.month, on: day) }
             .map { (movement: $0, parts: figure.parts(of: $0.line)) }.filter { !$0.parts.isEmpty }
         let rows = all.dropFirst(page.offset).prefix(page.count).map { movement, parts in

@@ -68,7 +68,9 @@ struct MealLine: Sendable {
             pieces = [(classMeal.map { .named($0, price: whole.amount) } ?? .buffet, 1, whole.amount)]
         }
         var divided = pieces.map { Shares(amount: $0.amount) }
-        var (budget, subsidies, ofMeals) = (whole.budget, whole.subsidies, budgetOfMeals.mapValues(\.absolute))
+        var budget = whole.budget
+        var subsidies = whole.subsidies
+        var ofMeals = budgetOfMeals.mapValues(\.absolute)
         for (index, piece) in pieces.enumerated() {
             guard case .meal(let meal, _, _) = piece.subject, let named = ofMeals[meal] else { continue }
             divided[index].budget = min(named, piece.amount, budget)

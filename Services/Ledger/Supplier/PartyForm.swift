@@ -61,7 +61,8 @@ struct PartyForm: Inputs {
     /// What is wrong between fields that can each be read.
     private func mismatches(in reader: FormReader) -> FieldErrors {
         var errors = FieldErrors()
-        let (visit, digits) = (reader.visit, reader[inn]?.count)
+        let visit = reader.visit
+        let digits = reader[inn]?.count
         if digits == 10, reader[kpp] == "" { errors[kpp] = visit.tr("An organisation with an INN of 10 digits has a KPP.") }
         if digits == 12, reader[kpp]?.isEmpty == false { errors[kpp] = visit.tr("A sole trader has none.") }
         guard let bic = reader[bic] else { return errors }
@@ -77,7 +78,8 @@ struct PartyForm: Inputs {
     }
 
     static func save(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
-        let (school, party) = (try visit.uuid("school"), try inputs.party(in: await visit.formReader()))
+        let school = try visit.uuid("school")
+        let party = try inputs.party(in: await visit.formReader())
         try await database.transaction { tx in
             let before = try tx.supplyParties(of: school)[party.side]
             try tx.save(party, of: school, by: visit.viewer.personID, at: visit.now)

@@ -20,7 +20,8 @@ struct PartyPage: Page {
 
 extension PartyPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, inputs) = (try visit.uuid("school"), PartyForm.inputs)
+        let school = try visit.uuid("school")
+        let inputs = PartyForm.inputs
         let form = try await FormRenderer(for: visit, errors: errors)
         let chosen = (form.reader ?? visit.queryReader)[inputs.side] ?? .supplier
         let (stored, paidInto) = try await database.read { try ($0.supplyParties(of: school)[chosen], $0.bankDetails(of: school)) }

@@ -24,7 +24,9 @@ struct PaymentForm {
     let database: Database
 
     func record(_ visit: Visit) async throws -> Answer {
-        let (school, reader, inputs) = (try visit.uuid("school"), try await visit.formReader(), Self.fields)
+        let school = try visit.uuid("school")
+        let reader = try await visit.formReader()
+        let inputs = Self.fields
         let (month, amount, day, number) = try reader.read(inputs.month, inputs.amount, inputs.day, inputs.number)
         let id = reader.form.newID("supplier payment", of: school, token: inputs.token.name, at: visit.now)
         let payment = PaySupplier(
@@ -46,7 +48,8 @@ struct PaymentForm {
     }
 
     func reverse(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("order"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("order")
         let reason = try await visit.formReader().read(Self.reason)
         let reversal = ReverseSupplierPayment(payment: id, school: school, reason: reason, by: visit.viewer.personID)
         try await database.transaction {
@@ -70,7 +73,8 @@ struct RecordedPayment: Sendable {
     let parties: [SupplyParty.Side: SupplyParty]
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("order"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("order")
         let (payments, parties) = try await database.read { try ($0.supplierPayments(of: school), $0.supplyParties(of: school)) }
         guard let payment = payments.first(where: { $0.id == id && $0.reverses == nil }) else { throw Problem.notFound }
         (self.payment, self.parties) = (payment, parties)

@@ -5,7 +5,8 @@ extension Money {
     var inRussianWords: String {
         guard isPossible else { return description }
         let (roubles, rest) = absolute.kopecks.quotientAndRemainder(dividingBy: 100)
-        var (words, left) = ([Self.form(roubles, ("рубль", "рубля", "рублей"))], roubles)
+        var words = [Self.form(roubles, ("рубль", "рубля", "рублей"))]
+        var left = roubles
         if roubles == 0 { words.insert("ноль", at: 0) }
         for (place, scale) in Self.scales.enumerated() {
             let group = left % 1000

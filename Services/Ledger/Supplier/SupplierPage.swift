@@ -70,7 +70,8 @@ extension SupplierPage {
         }
         action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
         token = UUID.v7(at: visit.now).text
-        let (inputs, asked) = (PaymentForm.fields, visit.query(Self.month))
+        let inputs = PaymentForm.fields
+        let asked = visit.query(Self.month)
         let sent: Month? = form.reader?[inputs.month]
         let open = unpaid.filter { $0.left > .zero || $0.act.month == sent }
         let proposed = open.first { $0.act.month == asked } ?? open.first

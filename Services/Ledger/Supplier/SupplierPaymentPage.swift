@@ -30,8 +30,10 @@ struct SupplierPaymentPage: Page {
 
 extension SupplierPaymentPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, read) = (try visit.uuid("school"), try await RecordedPayment(for: visit, database))
-        let (payment, form) = (read.payment, try await FormRenderer(for: visit, errors: errors))
+        let school = try visit.uuid("school")
+        let read = try await RecordedPayment(for: visit, database)
+        let payment = read.payment
+        let form = try await FormRenderer(for: visit, errors: errors)
         title = visit.title(of: payment)
         back = Routes.address("/ledger/schools/{school}/supplier", school)
         amount = payment.amount

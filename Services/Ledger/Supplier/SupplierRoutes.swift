@@ -10,7 +10,8 @@ struct SupplierRoutes {
     let outbox: Outbox
 
     func add(to book: inout RouteBook) {
-        let (database, school) = (database, RouteSubject.school(parameter: "school"))
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
         book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: MealMonthForms.month) {
             try await ActPage(ActPaper.of($0, database), $0)
         }

@@ -37,7 +37,8 @@ struct SupplierStatement: Sendable {
 
     /// Without a period, the calendar year so far.
     static func of(_ visit: Visit, _ database: Database) async throws -> SupplierStatement {
-        let (school, present) = (try visit.uuid("school"), Month(of: visit.today))
+        let school = try visit.uuid("school")
+        let present = Month(of: visit.today)
         return try await database.read { tx in
             let account = try tx.supplierAccount(of: school)
             let earliest = (account.acts.map(\.month) + account.payments.map { Month(of: $0.paidOn) }).reduce(present, min)

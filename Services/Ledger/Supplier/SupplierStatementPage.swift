@@ -36,8 +36,11 @@ struct SupplierStatementPage: Page {
 
 extension SupplierStatementPage {
     init(_ statement: SupplierStatement, _ visit: Visit) {
-        let (school, first, last) = (statement.contract.school, statement.first, statement.last)
-        let (form, query) = (FormRenderer(for: visit, typed: nil), SupplierStatement.query)
+        let school = statement.contract.school
+        let first = statement.first
+        let last = statement.last
+        let form = FormRenderer(for: visit, typed: nil)
+        let query = SupplierStatement.query
         let oldest = min(statement.earliest, first)
         let months: [(value: Month, title: String)] = sequence(first: Month(of: visit.today)) { $0 > oldest ? $0.previous : nil }.prefix(
             120

@@ -12,7 +12,8 @@ enum WhenYearChanges {
     static let hearing = Hearing(queue: "ledger.years", [.each(YearChangeChanged.self) { try react(to: $0, in: $1, $2, at: Date()) }])
 
     static func react(to heard: Received<YearChangeChanged>, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
-        let (change, id) = (heard.event, heard.event.changeID)
+        let change = heard.event
+        let id = heard.event.changeID
         try tx.execute(
             "insert into year_change (id, school_id, year) values (\(id), \(change.schoolID), \(change.year)) on conflict do nothing")
         guard

@@ -19,7 +19,8 @@ struct ChooseAlerts: Sendable {
     let channels: [AlertChannel]
 
     func choose(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (visit.viewer.personID, Self.inputs)
+        let reader = visit.viewer.personID
+        let inputs = Self.inputs
         let (ticked, from, until) = try await visit.formReader().read(inputs.on, inputs.from, inputs.until)
         let on = Set(ticked)
         try await database.transaction { tx in

@@ -25,7 +25,8 @@ struct CopiesOfMessages: Encodable, Sendable {
         }
         let box = Input.box("copies", value: "on")
         book.post("/notifier/subscription/copies", .readMessages, about: .oneself, inputs: box) { visit in
-            let (reader, isOn) = (visit.viewer.personID, try await visit.formReader().has(box))
+            let reader = visit.viewer.personID
+            let isOn = try await visit.formReader().has(box)
             try await database.transaction {
                 try AlertChoices.choose([(child: reader, kind: .messages, channel: .email, isOn: isOn)], for: reader, in: $0)
             }

@@ -52,7 +52,8 @@ struct SendCopies: Sendable {
         let reach = try channel.reach(wanted, in: tx)
         let reached = Set(wanted).filter { reach.gets($0, from: said.school) }.sorted()
         guard !reached.isEmpty else { return }
-        let (zones, hours) = (try Directory.zones(of: reached, in: tx), try QuietHours.of(reached, in: tx))
+        let zones = try Directory.zones(of: reached, in: tx)
+        let hours = try QuietHours.of(reached, in: tx)
         let languages = try Language.ofReaders(reached, in: tx)
         let devices = channel == .push ? Dictionary(grouping: try PushDevice.of(reached, in: tx), by: \.personID) : [:]
         let pings = reached.flatMap { person -> [Ping] in
@@ -73,8 +74,10 @@ struct SendCopies: Sendable {
 
     private func write(_ said: Said, to wanted: [UUID], at now: Date, in tx: borrowing Transaction) throws {
         guard !wanted.isEmpty else { return }
-        let (readers, addresses) = (try MailReaders.of(wanted, in: tx), try ContactAddress.emails(of: wanted, in: tx))
-        let (zones, hours) = (try Directory.zones(of: wanted, in: tx), try QuietHours.of(wanted, in: tx))
+        let readers = try MailReaders.of(wanted, in: tx)
+        let addresses = try ContactAddress.emails(of: wanted, in: tx)
+        let zones = try Directory.zones(of: wanted, in: tx)
+        let hours = try QuietHours.of(wanted, in: tx)
         let letters = wanted.sorted().compactMap { person -> QueuedLetter? in
             guard let reader = readers[person], let email = addresses[person]?.of(said.school) else { return nil }
             let zone = zones[person] ?? .moscow

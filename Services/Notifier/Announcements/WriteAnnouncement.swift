@@ -12,7 +12,8 @@ struct WriteAnnouncement: Sendable {
     static let inputs = AnnouncementInputs()
 
     func publish(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let (title, text, people, classes, lastDay) = try reader.read(
             inputs.headline, inputs.text, inputs.people, inputs.classes, inputs.lastDay)
         let id = UUID.v7(at: visit.now)

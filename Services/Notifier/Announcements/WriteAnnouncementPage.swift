@@ -34,9 +34,11 @@ struct WriteAnnouncementPage: Page {
 
 extension WriteAnnouncementPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), WriteAnnouncement.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = WriteAnnouncement.inputs
         let places = try await database.read { try AnnouncementPlaces(of: visit.viewer, in: $0) }
-        let (people, chosen) = (form.reader.map { $0[inputs.people] ?? [] } ?? [.guardians], form.reader?[inputs.classes] ?? [])
+        let people = form.reader.map { $0[inputs.people] ?? [] } ?? [.guardians]
+        let chosen = form.reader?[inputs.classes] ?? []
         let only = places.classes.count == 1 && places.schools.isEmpty ? places.classes.first : nil
         self.init(
             title: visit.tr("New announcement"),

@@ -18,7 +18,8 @@ struct Audience: Sendable, Hashable, Codable {
 
         /// The roles that belong to it; none for families and for teachers, who are found by what they teach.
         var roles: Set<Role> {
-            let (teachers, heads): (Set<Role>, Set<Role>) = ([.classTeacher, .tutor, .subjectTeacher], [.director, .deputyHead])
+            let teachers: Set<Role> = [.classTeacher, .tutor, .subjectTeacher]
+            let heads: Set<Role> = [.director, .deputyHead]
             return switch self {
             case .guardians, .pupils, .teachers: []
             case .classTeachers: [.classTeacher, .tutor]

@@ -16,7 +16,8 @@ struct ReopenAddressesCommand: AsyncParsableCommand {
     @Option(help: "Only addresses of this domain: mail.ru.") var domain: String?
 
     func run() async throws {
-        let (school, domain) = (school, domain)
+        let school = school
+        let domain = domain
         let count = try await withParts(of: NotifierService.self, options) { parts in
             try await parts.database.transaction { try Self.reopen(at: school, domain: domain, now: Date(), in: $0) }
         }

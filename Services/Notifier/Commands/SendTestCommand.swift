@@ -25,7 +25,8 @@ struct SendTestCommand: AsyncParsableCommand {
         guard let settings = MailSettings(parts.configuration), let delivery = LetterDelivery(parts, connections: 1) else {
             throw ValidationError("mail.url is not configured")
         }
-        let (id, words) = (UUID.v7(), Words(catalogue: parts.pages.catalogue, language: .russian, zone: parts.zone))
+        let id = UUID.v7()
+        let words = Words(catalogue: parts.pages.catalogue, language: .russian, zone: parts.zone)
         let text = words.tr("This letter checks that the school's mail arrives. There is no need to answer it.")
         let letter = delivery.letter(
             QueuedLetter(

@@ -71,7 +71,10 @@ struct ChildWeek: Sendable {
         in zone: SchoolZone,
         from material: WeekMaterial
     ) {
-        let (record, sharing, week, own) = (child.record, child.sharing, material.week, material.own(of: child.record))
+        let record = child.record
+        let sharing = child.sharing
+        let week = material.week
+        let own = material.own(of: child.record)
         (self.child, self.sharing, self.week) = (record, sharing, week)
         // Passages and purchases belong to their days and sums, and those of an earlier week are in no other.
         let notices = notices.filter { week.contains($0.day) || ![.entered, .left, .purchase].contains($0.kind) }

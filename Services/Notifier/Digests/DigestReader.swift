@@ -29,7 +29,8 @@ struct DigestReader: Sendable {
     ///
     /// - Parameter day: grants that ended before it do not count.
     static func of(_ people: [UUID], at now: Date, grantsOn day: Day, in tx: borrowing Transaction) throws -> [DigestReader] {
-        let (oldest, today) = (now.addingTimeInterval(-Digests.remembered), SchoolZone.moscow.day(of: now))
+        let oldest = now.addingTimeInterval(-Digests.remembered)
+        let today = SchoolZone.moscow.day(of: now)
         return try tx.records(
             """
             select p.person_id, case when \(ContactAddress.getsLetters) then \(ContactAddress.listed) end as email, c.language,

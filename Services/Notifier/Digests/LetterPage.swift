@@ -77,7 +77,8 @@ extension LetterPage {
 
     /// What the next letter would tell if it were written now.
     init(nextFor visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
-        let (now, asked) = (max(visit.now, Date()), visit.query(Self.query))
+        let now = max(visit.now, Date())
+        let asked = visit.query(Self.query)
         let content = try await database.read { tx -> LetterContent? in
             let found = try DigestReader.of([visit.viewer.personID], at: now, grantsOn: visit.today, in: tx).first
             guard let reader = found, !reader.lacksConsent else { return nil }
@@ -95,7 +96,8 @@ extension LetterPage {
 
     /// One that was sent, as far as its reader may still know what it told.
     init(sentTo visit: Visit, _ database: Database) async throws {
-        let (id, reader) = (try visit.uuid("letter"), visit.viewer.personID)
+        let id = try visit.uuid("letter")
+        let reader = visit.viewer.personID
         let found = try await database.read { tx -> (LetterContent, Date?)? in
             let sent = try tx.first(
                 """

@@ -30,7 +30,8 @@ struct LetterStyles: Sendable {
     ///
     /// People's words cannot be taken for an attribute or a tag, because templates escape their quotation marks and brackets.
     func inlined(_ html: String) -> String {
-        let (quote, opening) = (UInt8(ascii: "\""), Array("class=".utf8))
+        let quote = UInt8(ascii: "\"")
+        let opening = Array("class=".utf8)
         var known: [ArraySlice<UInt8>: [UInt8]] = [:]
         var styled: [UInt8] = []
         var isClass = false

@@ -19,7 +19,8 @@ enum TopicLine {
     /// The stop of an initial, a number or a short abbreviation ends no sentence, nor does one within quotes.
     private static func sentences(_ topic: String) -> [String] {
         let all = topic.split(separator: " ")
-        var (found, open) = ([String](), [Substring]())
+        var found = [String]()
+        var open = [Substring]()
         for (place, word) in all.enumerated() {
             open.append(word)
             let sentence = open.joined(separator: " ")

@@ -64,12 +64,15 @@ struct WeekMaterial: Sendable {
 
     init(of children: [ChildRecord], week: ClosedRange<Day>, sentOn day: Day, to readers: [UUID], in tx: borrowing Transaction) throws {
         self.week = week
-        let (first, from, until) = (week.lowerBound, week.upperBound + 1, day + 7)
+        let first = week.lowerBound
+        let from = week.upperBound + 1
+        let until = day + 7
         ahead = from...until
         let groups = try Directory.groups(beside: children.map(\.id), on: week.upperBound, in: tx)
         self.groups = groups
         moves = try Directory.lastMoves(of: children.map(\.id), in: tx)
-        let (classes, groupIDs) = (Array(Set(children.compactMap(\.classID))), Array(Set(groups.values.flatMap(\.keys))))
+        let classes = Array(Set(children.compactMap(\.classID)))
+        let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
         // The week before too: its homework may be for a lesson that is still to come.
         let lessons: [UUID: [Day: [LessonSlot]]] = try tx.rows(
             """

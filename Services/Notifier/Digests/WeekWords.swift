@@ -33,7 +33,8 @@ struct WeekWords {
 
     /// «была на 31 уроке из 33», by the register; empty where the reader may not know, or there were no lessons.
     var status: String {
-        let (there, all) = (count(.there), count(.there) + count(.missed))
+        let there = count(.there)
+        let all = count(.there) + count(.missed)
         guard all > 0 else { return "" }
         guard there > 0 else { return words.trn(all, "%d lesson missed", "%d lessons missed") }
         let lessons =
@@ -45,9 +46,12 @@ struct WeekWords {
 
     private var summary: String? {
         let marks = week.subjects.flatMap(\.marks).compactMap(\.mark?.value)
-        let (fives, twos) = (marks.count { MarkValue.plain($0) == "5" }, marks.count { MarkValue.plain($0) == "2" })
-        let (rose, fell) = (week.subjects.filter { $0.movement > 0 }, week.subjects.filter { $0.movement < 0 })
-        let (missed, remarks) = (count(.missed), notices.count { $0.kind == .remark })
+        let fives = marks.count { MarkValue.plain($0) == "5" }
+        let twos = marks.count { MarkValue.plain($0) == "2" }
+        let rose = week.subjects.filter { $0.movement > 0 }
+        let fell = week.subjects.filter { $0.movement < 0 }
+        let missed = count(.missed)
+        let remarks = notices.count { $0.kind == .remark }
         let among = [
             fives > 0 ? words.trn(fives, "%d five", "%d fives") : nil,
             twos > 0 ? words.trn(twos, "%d two", "%d twos") : nil,
@@ -120,8 +124,10 @@ struct WeekWords {
     private var columns: [LetterWeek.Column] {
         guard week.days.contains(where: { !$0.lessons.isEmpty || $0.entered != nil }) else { return [] }
         return week.days.map { one in
-            let (entered, left) = (one.entered.map(format.time), one.left.map(format.time))
-            let (all, missed) = (one.lessons.count { $0 != .club }, one.lessons.count { $0 == .missed })
+            let entered = one.entered.map(format.time)
+            let left = one.left.map(format.time)
+            let all = one.lessons.count { $0 != .club }
+            let missed = one.lessons.count { $0 == .missed }
             let parts = [
                 all > 0 ? words.trn(all, "%d lesson", "%d lessons") : words.tr("no lessons"),
                 missed > 0 ? words.tr("%@ of them missed", missed) : nil, one.lessons.contains(.club) ? words.tr("a club") : nil,
@@ -304,7 +310,10 @@ struct WeekWords {
     /// «За неделю: 5 завтраков и 5 обедов на 1185 ₽, буфет на 135 ₽».
     private var spent: String? {
         var meals: [String: Int] = [:]
-        var (ofClass, buffet, services, topUps) = ([Money](), [Money](), [Money](), [Money]())
+        var ofClass = [Money]()
+        var buffet = [Money]()
+        var services = [Money]()
+        var topUps = [Money]()
         for notice in notices where week.week.contains(notice.day) {
             switch notice.facts {
             case .purchase(let bill, .collective, let meal):

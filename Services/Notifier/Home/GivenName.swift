@@ -21,7 +21,9 @@ struct GivenName: Equatable {
         let word = Array(name.lowercased())
         // One Russian word with one capital: the parts of a double name follow rules of their own.
         guard word.count > 2, word.allSatisfy(Self.letters.contains), name.dropFirst().allSatisfy(\.isLowercase) else { return }
-        let (last, before, stem) = (word[word.count - 1], word[word.count - 2], String(name.dropLast()))
+        let last = word[word.count - 1]
+        let before = word[word.count - 2]
+        let stem = String(name.dropLast())
         switch last {
         case "а" where Self.consonants.contains(before):
             (genitive, dative) = (stem + ("гкхжшчщ".contains(before) ? "и" : "ы"), stem + "е")

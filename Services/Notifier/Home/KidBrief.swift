@@ -67,7 +67,9 @@ struct KidBrief: Encodable, Sendable {
 extension KidBrief {
     /// - Parameter dayInWords: what the line says to whoever does not see it.
     init(_ day: ChildDay, dayInWords: String, diary: String, _ words: Words) {
-        let (id, today, drawn) = (day.child.id, day.zone.day(of: day.now), day.line)
+        let id = day.child.id
+        let today = day.zone.day(of: day.now)
+        let drawn = day.line
         let isEmpty = drawn.lessons.isEmpty && drawn.doors.isEmpty
         let caption = words.caption(of: day)
         isLive = day.isToday

@@ -22,7 +22,8 @@ struct LeaverView: Encodable, Sendable {
         // Whoever has had no class has not come yet.
         try family.filter { $0.hasLeft && $0.classID != nil }.map { child in
             let powers = try Directory.powers(of: visit.viewer, about: [child.id], at: visit.now, on: visit.today, in: tx)
-            let (id, hasWallet) = (child.id, try Directory.school(child.schoolID, in: tx)?.has(module: "wallet") ?? true)
+            let id = child.id
+            let hasWallet = try Directory.school(child.schoolID, in: tx)?.has(module: "wallet") ?? true
             let pages: [(isOpen: Bool, title: String, address: String)] = [
                 (powers.may(.seeMarks, id), visit.tr("Marks"), Routes.address("/journal/children/{child}/results", id)),
                 (

@@ -48,7 +48,8 @@ extension WaitsForReader {
                 when.map { words.tr("for meals %@", $0) } ?? words.tr("for a day’s meals"))
         }
         guard let below, free < below else { return nil }
-        let (left, named) = (words.format.money(free), words.format.money(below))
+        let left = words.format.money(free)
+        let named = words.format.money(below)
         return waits(
             words.tr("%@ is left, less than the %@ of which you wanted to be told", left, named), words.tr("%@ is left", left),
             words.tr("you asked to be told below %@", named))
@@ -59,7 +60,8 @@ extension WaitsForReader {
         let missed = day.earlier.filter { $0.attendance != nil }
         guard kid.absencePath != nil, day.isToday, let last = missed.map(\.day).max() else { return nil }
         let lessons = words.trn(missed.count { $0.day == last }, "%d lesson missed", "%d lessons missed")
-        let (headline, detail) = (words.tr("absent without a note"), "\(words.when(last, seenFrom: day.day)), \(lessons)")
+        let headline = words.tr("absent without a note")
+        let detail = "\(words.when(last, seenFrom: day.day)), \(lessons)"
         return WaitsForReader(
             text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Write a note"),
             address: Routes.address("/journal/children/{child}/absence", day.child.id, query: ["day": last]), child: kid.named,

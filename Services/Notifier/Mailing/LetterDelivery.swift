@@ -54,7 +54,8 @@ struct LetterDelivery: Sendable {
         var result = LetterRound.Result()
         while !result.isShut {
             try Task.checkCancellation()
-            let (now, worker) = (clock(), worker)
+            let now = clock()
+            let worker = worker
             let claimed = try await database.transaction { tx in
                 try LetterQueue.claim(open(kinds, at: now, in: tx), at: now, by: worker, limit: portion, in: tx)
             }

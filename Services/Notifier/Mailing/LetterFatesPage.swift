@@ -79,7 +79,8 @@ extension LetterFatesPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let search = Search(Self.query.words, for: visit)
-        let (isAll, words) = (visit.queryReader.has(Self.query.all), search.words)
+        let isAll = visit.queryReader.has(Self.query.all)
+        let words = search.words
         let today = visit.today
         let read = try await database.read {
             tx -> (fates: [LetterFate], silent: [(person: UUID, stopped: ReturnedAddresses.Stopped)], people: Correspondents) in

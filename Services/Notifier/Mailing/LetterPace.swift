@@ -13,7 +13,8 @@ struct LetterPace: Sendable {
 
     /// Which of these claimed letters may go now; the others are given back, each with the moment at which there is a place for it.
     func ready(_ letters: [QueuedLetter], at now: Date, by worker: UUID, in tx: borrowing Transaction) throws -> [QueuedLetter] {
-        var (ready, late): ([QueuedLetter], [(id: UUID, at: Date)]) = ([], [])
+        var ready: [QueuedLetter] = []
+        var late: [(id: UUID, at: Date)] = []
         let domains = Dictionary(grouping: letters) { MailAddress($0.email).domain.lowercased() }
         // In an order that is the same in every copy, so that copies never wait in a ring.
         for (domain, letters) in domains.sorted(by: { $0.key < $1.key }) {

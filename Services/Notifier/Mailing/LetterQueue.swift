@@ -124,7 +124,8 @@ enum LetterQueue {
                     """, as: UUID.self))
         }
         for one in tried {
-            let (kind, attempts) = (one.letter.kind, one.letter.attempts)
+            let kind = one.letter.kind
+            let attempts = one.letter.attempts
             let kept: (String, Bool, Bool, TimeInterval)? =
                 switch one.outcome {
                 case .later(let reason, let isAboutUs, let mayHaveArrived): (reason, isAboutUs, mayHaveArrived, kind.pause(after: attempts))

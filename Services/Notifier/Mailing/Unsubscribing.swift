@@ -55,7 +55,8 @@ struct Unsubscribing: Sendable {
 
     /// Ends the letters of one kind; the evening letter still comes.
     func unsubscribeFromKind(_ visit: Visit) async throws -> UnsubscribePage {
-        let (token, name) = (try visit.uuid("token"), try visit.parameter("kind"))
+        let token = try visit.uuid("token")
+        let name = try visit.parameter("kind")
         let kinds = name == "alerts" ? AlertKind.ofChildren : AlertKind.ofOneself.filter { $0.rawValue == name }
         guard !kinds.isEmpty else { throw Problem.notFound }
         try await database.transaction { tx in

@@ -11,7 +11,8 @@ extension AddressBook {
         answering message: Message, as writer: Viewer, at now: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> Addressees? {
         guard !message.isOwn, try !isEmpty(of: writer, at: now, in: tx) else { return nil }
-        let (author, between) = (message.writtenBy, message.schools)
+        let author = message.writtenBy
+        let between = message.schools
         let plain = Addressees(people: [author: true], schools: between)
         let pupil = try Directory.child(author, in: tx)
         if let pupil, !writer.isPupil {

@@ -158,7 +158,8 @@ extension AddressBook {
         var found = Addressees()
         var othersChildren: [UUID] = []
         for entry in own {
-            let (audience, recipients) = (entry.audience, byAudience[entry.audience] ?? [])
+            let audience = entry.audience
+            let recipients = byAudience[entry.audience] ?? []
             if let school = all.places.school(of: audience) { found.schools.insert(school) }
             let members = Set(all.of(audience).map(\.personID))
             if recipients.contains(where: { $0.personID == nil }) {

@@ -25,7 +25,8 @@ extension CorrespondencePage {
     static let day = Input.day("day")
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (today, day) = (visit.today, min(visit.today, visit.query(Self.day) ?? visit.today))
+        let today = visit.today
+        let day = min(visit.today, visit.query(Self.day) ?? visit.today)
         let rows = try await database.read { tx -> [Row] in
             let schools = try Directory.schools(of: visit.viewer, .seeCorrespondence, in: tx).map(\.id)
             let sent = try tx.rows(

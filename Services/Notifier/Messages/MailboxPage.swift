@@ -67,9 +67,11 @@ extension MailboxPage {
     private static let pageSize = 50
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (isSent, order) = (visit.query(Self.query.isSent) ?? false, visit.query(Self.query.order) ?? .date)
+        let isSent = visit.query(Self.query.isSent) ?? false
+        let order = visit.query(Self.query.order) ?? .date
         let search = Search(Self.query.words, for: visit)
-        let (words, page) = (search.words, visit.query(Self.query.page) ?? 0)
+        let words = search.words
+        let page = visit.query(Self.query.page) ?? 0
         let box = Mailbox(owner: visit.viewer.personID)
         let today = visit.today
         let read = try await database.read { tx -> Reading in

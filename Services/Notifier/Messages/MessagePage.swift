@@ -45,7 +45,9 @@ struct MessagePage: Page {
 
 extension MessagePage {
     static func of(_ message: Message, for visit: Visit, in tx: borrowing Transaction) throws -> MessagePage {
-        let (id, today, box) = (message.id, visit.today, Mailbox(owner: visit.viewer.personID))
+        let id = message.id
+        let today = visit.today
+        let box = Mailbox(owner: visit.viewer.personID)
         let chain = try box.chain(before: message, in: tx)
         let people = try Correspondents(of: Set([message.writtenBy] + chain.map(\.writtenBy)), for: visit, in: tx)
         let files = try AttachedFile.on([id], in: tx)[id] ?? []

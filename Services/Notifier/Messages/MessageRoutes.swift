@@ -39,7 +39,8 @@ struct MessageRoutes: Sendable {
 
     /// Whoever opens a message has read it.
     private func open(_ visit: Visit) async throws -> MessagePage {
-        let (id, box) = (try visit.uuid("message"), Mailbox(owner: visit.viewer.personID))
+        let id = try visit.uuid("message")
+        let box = Mailbox(owner: visit.viewer.personID)
         let (page, isNew) = try await database.read { tx in
             guard let message = try box.message(id, in: tx) else { throw Problem.notFound }
             return (try MessagePage.of(message, for: visit, in: tx), !message.isOwn && message.readAt == nil)
@@ -49,7 +50,8 @@ struct MessageRoutes: Sendable {
     }
 
     private func mark(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.marking)
+        let reader = try await visit.formReader()
+        let inputs = Self.marking
         let (mark, messages) = try reader.read(inputs.mark, inputs.messages)
         let box = Mailbox(owner: visit.viewer.personID)
         try await database.transaction { try box.mark(messages, mark, at: visit.now, in: $0) }
@@ -58,7 +60,8 @@ struct MessageRoutes: Sendable {
 
     /// Whoever has the message has its files.
     private func file(_ visit: Visit) async throws -> Answer {
-        let (message, file) = (try visit.uuid("message"), try visit.uuid("file"))
+        let message = try visit.uuid("message")
+        let file = try visit.uuid("file")
         return try await database.read { tx in
             guard try Mailbox(owner: visit.viewer.personID).message(message, in: tx) != nil else { throw Problem.notFound }
             return try AttachedFile.download(file, on: message, in: tx)

@@ -25,7 +25,8 @@ struct SendMessage: Sendable {
     }
 
     private func deliver(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         var errors = FieldErrors()
         let link = reader.read(inputs.link, noting: &errors)
         if reader[inputs.text] == "", reader[inputs.files] == [], link == nil, errors[inputs.link] == nil {
@@ -71,7 +72,8 @@ struct SendMessage: Sendable {
     private static func addressees(
         _ chosen: [Recipient], answering answered: UUID?, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> AddressBook.Addressees {
-        let (writer, today) = (visit.viewer, visit.today)
+        let writer = visit.viewer
+        let today = visit.today
         if let answered {
             guard let message = try Mailbox(owner: writer.personID).message(answered, in: tx),
                 let to = try AddressBook.addressees(answering: message, as: writer, at: visit.now, on: today, in: tx)
@@ -91,7 +93,8 @@ struct SendMessage: Sendable {
         _ id: UUID, _ subject: String, _ text: String, _ link: String?, _ files: [AttachedFile],
         _ to: AddressBook.Addressees, answers: UUID?, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
-        let (writer, now) = (visit.viewer.personID, visit.now)
+        let writer = visit.viewer.personID
+        let now = visit.now
         let signature = try tx.first("select signature from contact where person_id = \(writer)", as: String?.self) ?? nil
         try tx.execute(
             """

@@ -68,9 +68,11 @@ extension WriteMessagePage {
     private static let unfolded = 3
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), SendMessage.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = SendMessage.inputs
         let sent = form.reader ?? visit.queryReader
-        let (answers, ticked) = (sent[inputs.answers], Set((sent[inputs.recipients] ?? []).map(\.key)))
+        let answers = sent[inputs.answers]
+        let ticked = Set((sent[inputs.recipients] ?? []).map(\.key))
         let read = try await database.read { tx -> Reading in
             try Reading(for: visit, answering: answers, ticked: ticked, maximumExpanded: Self.maximumExpanded, in: tx)
         }
@@ -105,7 +107,8 @@ extension WriteMessagePage {
         var sections: [(section: Section, isFurther: Bool, isTeachers: Bool)] = []
 
         init(for visit: Visit, answering: UUID?, ticked: Set<String>, maximumExpanded: Int, in tx: borrowing Transaction) throws {
-            let (reader, today) = (visit.viewer, visit.today)
+            let reader = visit.viewer
+            let today = visit.today
             signature = try tx.first("select signature from contact where person_id = \(reader.personID)", as: String?.self) ?? nil
             if let answering {
                 guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx),
@@ -130,8 +133,10 @@ extension WriteMessagePage {
             let names = try AudienceNames(at: places, in: tx)
             let boxes = try Self.boxes(of: Set(shown.map(\.audience)), at: places, ticked, visit, in: tx)
             for (index, entry) in book.entries.enumerated() {
-                let (audience, key) = (entry.audience, entry.audience.key)
-                let (isShown, people) = (boxes[audience] != nil, boxes[audience] ?? [])
+                let audience = entry.audience
+                let key = entry.audience.key
+                let isShown = boxes[audience] != nil
+                let people = boxes[audience] ?? []
                 if isShown, people.isEmpty { continue }
                 let isFurther = places.groups[audience.place].map { AddressBook.further.contains($0.kind) } ?? false
                 let whole = Box(

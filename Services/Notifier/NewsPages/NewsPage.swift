@@ -45,7 +45,8 @@ extension NewsPage {
     static let query = Query()
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (chosen, before) = (visit.query(Self.query.publisher), visit.query(Self.query.before))
+        let chosen = visit.query(Self.query.publisher)
+        let before = visit.query(Self.query.before)
         let (stories, publishers, right) = try await database.read { tx in
             (
                 try NewsStory.all(of: chosen, before: before, in: tx), try Publisher.all(in: tx),

@@ -48,7 +48,8 @@ struct PublishStory: Sendable {
     let database: Database
 
     func publish(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let (kind, chosen): (Publisher.Kind, UUID?) =
             switch reader[inputs.sender] {
             case .school(let id): (.organisation, id)

@@ -21,7 +21,8 @@ struct WriteStoryPage: Page {
 
 extension WriteStoryPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), PublishStory.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = PublishStory.inputs
         let right = try await database.read { try PublishingRight(of: visit.viewer, in: $0) }
         var names: [(value: PublishStory.Sender?, title: String)] = right.schools.map { (value: .school($0.id), title: $0.name) }
         if right.isForAuthorities {

@@ -17,7 +17,8 @@ struct MissingConsent: Encodable, Sendable {
 extension MissingConsent {
     /// The reader's own consent first, then those for his children.
     static func all(for visit: Visit, in tx: borrowing Transaction) throws -> [MissingConsent] {
-        let (reader, children) = (visit.viewer.personID, visit.viewer.children)
+        let reader = visit.viewer.personID
+        let children = visit.viewer.children
         let consents = try LetterConsents(of: visit.viewer, in: tx)
         var all: [MissingConsent] = []
         if let own = consents.state(of: reader), own != .given {

@@ -19,7 +19,9 @@ struct EditSchoolForm: Sendable {
     let database: Database
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (id, reader, inputs) = (try visit.uuid("school"), try await visit.formReader(), Self.inputs)
+        let id = try visit.uuid("school")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let isOpen = reader.has(inputs.isOpen)
         var errors = FieldErrors()
         if isOpen, reader[inputs.address] == "" { errors[inputs.address] = visit.tr("Write where the school is.") }

@@ -38,7 +38,8 @@ extension EditSchoolPage {
         let id = try visit.uuid("school")
         let (school, kept) = try await database.read { tx in (try Directory.school(id, in: tx), try SchoolPage.of(id, in: tx)) }
         guard let school else { throw Problem.notFound }
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), EditSchoolForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = EditSchoolForm.inputs
         let page = kept ?? SchoolPage(schoolID: id)
         title = visit.tr("Public page of the school")
         name = school.name

@@ -92,7 +92,8 @@ enum WhenYearChanges {
             let isAtHome = try row["is_of_new_classes", as: Bool.self] == isApplied
             return try Word(id: row["id"], isAnnouncement: row["is_announcement"], audiences: isAtHome ? own : moves.carry(own))
         }
-        let (announcements, notices) = (words.filter(\.isAnnouncement), words.filter { !$0.isAnnouncement })
+        let announcements = words.filter(\.isAnnouncement)
+        let notices = words.filter { !$0.isAnnouncement }
         let keys: [String] = announcements.map { $0.audiences.map(\.key).sorted().joined(separator: ",") }
         try tx.execute(
             """

@@ -16,7 +16,8 @@ struct YearChangeLine: Page {
     let text: String
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (school, today) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let today = visit.today
         let (carried, unreached) = try await database.read { tx -> (Int, Int) in
             let carried = try tx.first(
                 """

@@ -84,7 +84,8 @@ final class DatabaseWatch: RepeatedWork {
 
     @discardableResult
     func look() async throws -> HistoryEvidence.Verdict {
-        let (before, ownEpoch) = (memory.withLock { $0 }, outbox.epoch)
+        let before = memory.withLock { $0 }
+        let ownEpoch = outbox.epoch
         let look = try await database.transaction { try self.look(after: before, ownEpoch: ownEpoch, in: $0) }
         outbox.adopt(epoch: look.epoch)
         memory.withLock { $0 = Memory(heartbeat: look.heartbeat, firstSeenAt: $0.firstSeenAt ?? look.at, status: look.status) }
@@ -116,7 +117,8 @@ final class DatabaseWatch: RepeatedWork {
         let standbys = try Standbys.read(in: transaction)
         standbysGauge.record(standbys.connected.count)
         let (evidence, now) = try evidence(before.heartbeat, ownEpoch: ownEpoch, in: transaction)
-        let (verdict, place) = (evidence.verdict, evidence.place)
+        let verdict = evidence.verdict
+        let place = evidence.place
         var epoch = evidence.epoch
         if case .wentBack = verdict {
             epoch = Epoch.next(after: max(epoch, ownEpoch), at: now)

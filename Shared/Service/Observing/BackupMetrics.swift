@@ -27,7 +27,8 @@ struct BackupMetrics: RepeatedWork {
             return (try $0["task", as: String.self], outcome)
         }
         let outcomes = Dictionary(rows, uniquingKeysWith: { $1 })
-        let (backup, drill) = (outcomes["backup"] ?? Outcome(), outcomes["drill"] ?? Outcome())
+        let backup = outcomes["backup"] ?? Outcome()
+        let drill = outcomes["drill"] ?? Outcome()
         Gauge(label: "zvonok_backup_success_timestamp_seconds").record(backup.succeededAt?.timeIntervalSince1970 ?? 0)
         Gauge(label: "zvonok_backup_failed").record(backup.lastFailed ? 1 : 0)
         Gauge(label: "zvonok_backup_size_bytes").record(backup.sizeBytes ?? 0)

@@ -21,7 +21,8 @@ enum TrapReport {
         guard installed == nil else { return }
         installed = Installed(logger: logger)
         for number in [SIGILL, SIGTRAP] {
-            var (ours, earlier) = (sigaction(), sigaction())
+            var ours = sigaction()
+            var earlier = sigaction()
             ours.sa_flags = SA_SIGINFO
             ours.__sigaction_handler.sa_sigaction = { number, info, _ in
                 TrapReport.report(number, wasSent: (info?.pointee.si_code ?? 0) <= 0)

@@ -63,7 +63,8 @@ public struct FormReader: Sendable {
     /// The rows for which an input like `mark-{row}` was sent, sorted as texts.
     public func rows<Value>(of input: Input<Value>) -> [String] {
         guard let place = input.name.firstRange(of: InputDefinition.row) else { return [] }
-        let (before, behind) = (input.name[..<place.lowerBound], input.name[place.upperBound...])
+        let before = input.name[..<place.lowerBound]
+        let behind = input.name[place.upperBound...]
         return form.values.keys.filter { $0.count > before.count + behind.count && $0.hasPrefix(before) && $0.hasSuffix(behind) }
             .map { String($0.dropFirst(before.count).dropLast(behind.count)) }.sorted()
     }

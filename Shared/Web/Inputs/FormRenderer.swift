@@ -38,8 +38,12 @@ public struct FormRenderer: Sendable {
     public func field<Value>(
         _ input: Input<Value>, _ value: Value? = nil, label: String? = nil, hint: String? = nil, isFocused: Bool = false, id: String? = nil
     ) -> Field {
-        let (declared, name, text, wrong) = (input.definition, input.name, text(input, value), errors[input])
-        let (label, hint) = (label ?? declared.label?.text(for: visit) ?? "", hint ?? declared.hint?.text(for: visit))
+        let declared = input.definition
+        let name = input.name
+        let text = text(input, value)
+        let wrong = errors[input]
+        let label = label ?? declared.label?.text(for: visit) ?? ""
+        let hint = hint ?? declared.hint?.text(for: visit)
         let isRequired = declared.isRequired
         switch declared.control {
         case .line:

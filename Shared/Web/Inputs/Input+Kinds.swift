@@ -121,7 +121,8 @@ extension Input<Money> {
     /// A sum in roubles, as ``Kernel/Money`` reads it: «17.5 р», «1 200,00».
     public static func sum(_ name: String, _ label: Phrase? = nil, in range: ClosedRange<Money>, hint: Phrase? = nil) -> Input {
         let error = Phrase { visit in
-            let (least, most) = (visit.format.money(range.lowerBound), visit.format.money(range.upperBound))
+            let least = visit.format.money(range.lowerBound)
+            let most = visit.format.money(range.upperBound)
             return range.lowerBound == Money(kopecks: 1)
                 ? visit.tr("Write a sum above zero and up to %@.", most) : visit.tr("Write a sum of %@ to %@.", least, most)
         }
@@ -159,7 +160,8 @@ extension Input<Day> {
     /// Takes only the days that lie so many days from the school's today: `-400...400`.
     public func within(days: ClosedRange<Int>) -> Input {
         let error = Phrase { visit in
-            let (first, last) = (visit.today + days.lowerBound, visit.today + days.upperBound)
+            let first = visit.today + days.lowerBound
+            let last = visit.today + days.upperBound
             let year = visit.today.year
             return visit.tr("A day from %@ to %@.", visit.format.date(first, thisYear: year), visit.format.date(last, thisYear: year))
         }
@@ -204,7 +206,8 @@ extension Input<Bool> {
         let error = Phrase.tr("Choose one.")
         let definition = InputDefinition(
             name: name, control: .line, label: nil, hint: nil, missing: error, summary: "\(value) or true; otherwise false or nothing")
-        let (yes, no) = (["yes", "on", "true", "1", value], ["no", "off", "false", "0", ""])
+        let yes = ["yes", "on", "true", "1", value]
+        let no = ["no", "off", "false", "0", ""]
         let tick = Input(
             definition: definition,
             parse: { sent, _ in

@@ -85,9 +85,9 @@ import Testing
         }
         #expect(!early && list.version == 0)
         list.take(part(5, number: 1, of: 2, user: 1))
-        let (gap, stale, overlapping) = (
-            list.take(part(8, since: 7, user: 8)), list.take(part(4, since: 3, user: 4)), list.take(part(6, since: 4, user: 6))
-        )
+        let gap = list.take(part(8, since: 7, user: 8))
+        let stale = list.take(part(4, since: 3, user: 4))
+        let overlapping = list.take(part(6, since: 4, user: 6))
         #expect(!gap && stale && overlapping && list.version == 6 && Set(list.entries.map(\.user)) == [1, 2, 6])
     }
 
@@ -150,7 +150,8 @@ import Testing
 
     @Test("a controller that confirms one call late still gets its list")
     func lateConfirmations() async throws {
-        var (controller, late) = (ModelController(cards: [999]), [String]())
+        var controller = ModelController(cards: [999])
+        var late = [String]()
         try site.send(version: 1, add: 1...100)
         for _ in 0..<20 {
             swap(&controller.confirmations, &late)
@@ -162,8 +163,10 @@ import Testing
     @Test("whatever is lost, late or restarted, a confirmed version is what the controller holds", arguments: Seeds.of(0..<8))
     func anyHistory(seed: Int) async throws {
         var random = SeededGenerator(seed: seed)
-        var (controller, late) = (ModelController(cards: [500]), [String]())
-        var (wanted, version) = (Set(1...50), Int64(1))
+        var controller = ModelController(cards: [500])
+        var late = [String]()
+        var wanted = Set(1...50)
+        var version = Int64(1)
         try site.send(version: version, add: wanted)
         for _ in 0..<120 {
             if random.chance(20) {

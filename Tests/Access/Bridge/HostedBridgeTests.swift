@@ -15,7 +15,10 @@ import Testing
 /// The bridge inside Access, as two copies over one database. What they publish goes straight to Access's consumers.
 @Suite(.database(AccessService.migrations)) struct HostedBridgeTests {
     private func copy(of site: SchoolWithLists, database: Database? = nil) -> (bridge: Bridge, link: HostedLink) {
-        let (own, outbox, replies, logger) = (site.database, site.outbox, site.replies, NotedLog().logger)
+        let own = site.database
+        let outbox = site.outbox
+        let replies = site.replies
+        let logger = NotedLog().logger
         let link = HostedLink(database: database ?? own, exchange: "school.edge", logger: logger) { messages in
             let raw = messages.map { RawMessage(routingKey: $0.routingKey, body: $0.body, receivedAt: Date()) }
             try await own.transaction { tx in
@@ -28,16 +31,17 @@ import Testing
     }
 
     private func register(_ name: String, _ settings: DeviceSettings, at site: SchoolWithLists) async throws -> RegisterDevice.Credentials {
-        let (device, outbox) = (
-            RegisterDevice(school: site.school, name: name, place: "Вход", direction: nil, settings: settings), site.outbox
-        )
+        let device = RegisterDevice(school: site.school, name: name, place: "Вход", direction: nil, settings: settings)
+        let outbox = site.outbox
         return try await site.database.transaction { try device.run(in: $0, outbox: outbox) }
     }
 
     @Test("AX-02: a controller that calls two copies in turn gets its list, a block and fire mode, and its passages count once")
     func ironLogic() async throws {
         let site = SchoolWithLists()
-        let (masha, egor, school) = (UUID.v7(), UUID.v7(), site.school)
+        let masha = UUID.v7()
+        let egor = UUID.v7()
+        let school = site.school
         let made = try await register("gate-1", DeviceSettings(make: .ironLogic, keepsList: true), at: site)
         try await site.place([masha, egor], at: school)
         let card = try await site.issue("BC614E", to: masha)
@@ -124,7 +128,8 @@ import Testing
     @Test("AX-01: a terminal's own user 1 is not the list's user 1")
     func terminalUsers() async throws {
         let site = SchoolWithLists()
-        let (masha, teacher) = (UUID.v7(), UUID.v7())
+        let masha = UUID.v7()
+        let teacher = UUID.v7()
         let made = try await register("door", DeviceSettings(make: .zkTeco, keepsList: true, serial: "ABC123"), at: site)
         try await site.place([masha], at: site.school)
         try await site.employ(teacher, at: [site.school])
@@ -141,7 +146,8 @@ import Testing
 
     @Test("a terminal's file names the list's users and follows its settings, so it repeats what the terminal has sent")
     func terminalFile() async throws {
-        let (site, masha) = (SchoolWithLists(), UUID.v7())
+        let site = SchoolWithLists()
+        let masha = UUID.v7()
         _ = try await register("door", DeviceSettings(make: .zkTeco, keepsList: true, serial: "ABC123", swapsDirections: true), at: site)
         try await site.place([masha], at: site.school)
         try await site.issue("BC614E", to: masha)

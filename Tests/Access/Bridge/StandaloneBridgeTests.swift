@@ -62,7 +62,8 @@ import Testing
             "007": DeviceSettings(make: .zkTeco, cards: CardFormat(notation: .decimal), serial: "0316144680030"),
         ]
         var made: [(lines: String, password: String)] = []
-        let (school, names) = (UUID.v7(), all.keys.sorted())
+        let school = UUID.v7()
+        let names = all.keys.sorted()
         for name in names { made.append(try await register(name, all[name] ?? DeviceSettings(), direction: .left, school: school)) }
         let read = try await file(made.map(\.lines).joined(separator: "\n"))
         #expect(read.devices.map(\.device.name) == names && read.devices.map(\.user) == names.map(place.user))
@@ -116,7 +117,8 @@ import Testing
         admin.virtualHost = place.virtualHost
         let management = Management(hosts: try BrokerManagement(address: TestServers.management))
         try await management.put("vhosts", place.virtualHost)
-        let (channel, post) = (BrokerChannel(admin), GatePost(publisher: Publisher(admin, logger: logger), exchange: "school.edge"))
+        let channel = BrokerChannel(admin)
+        let post = GatePost(publisher: Publisher(admin, logger: logger), exchange: "school.edge")
         let result: Result<Void, any Error>
         do {
             try await channel.declare(

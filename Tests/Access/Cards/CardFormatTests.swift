@@ -58,7 +58,8 @@ import Testing
     }
 
     @Test("the zeros before IronLogic's digits are known only where the reader's width says so") func padding() throws {
-        let (short, long) = (try CardNumber("188,24910"), try CardNumber("7F00BC614E"))
+        let short = try CardNumber("188,24910")
+        let long = try CardNumber("7F00BC614E")
         #expect(try CardNumber("000000BC614E") == short && CardNumber("007F00BC614E") == long)
         #expect(DeviceMake.ironLogic.usualCards.read("000000BC614E")?.matches(long) == true)
         #expect(CardFormat(notation: .hex12, bits: 40).read("000000BC614E")?.matches(long) == false)
@@ -128,10 +129,10 @@ import Testing
     @Test("AX-06: whoever gives a card by six digits is asked how they are written, and every desk asks whose card is meant")
     func sixDigits() async throws {
         try await school.story { [self] client in
-            let (librarian, keeper) = (
-                try await school.browser(client, school.librarian), try await school.browser(client, school.gateGuard)
-            )
-            let (egor, anna) = (school.pupils[1], school.pupils[2])
+            let librarian = try await school.browser(client, school.librarian)
+            let keeper = try await school.browser(client, school.gateGuard)
+            let egor = school.pupils[1]
+            let anna = school.pupils[2]
             let cards = "/access/children/\(egor.text)/cards"
             for path in [cards, "\(place)/temporary-cards"] {
                 #expect(try await keeper.get(path).body.contains(#"name="digits" value="ask""#))

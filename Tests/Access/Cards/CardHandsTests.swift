@@ -33,7 +33,11 @@ import Testing
     }
 
     private func take(_ step: Step) async throws {
-        let (outbox, place, today, pupils, schoolClass) = (school.outbox, school.school, school.today, school.pupils, school.schoolClass)
+        let outbox = school.outbox
+        let place = school.school
+        let today = school.today
+        let pupils = school.pupils
+        let schoolClass = school.schoolClass
         try await school.database.transaction { tx in
             do {
                 switch step {
@@ -97,7 +101,8 @@ import Testing
 
     /// What is true of all cards after every evening.
     private func holds(on today: Day) async throws {
-        let (people, place) = (school.pupils, school.school)
+        let people = school.pupils
+        let place = school.school
         let (cards, spares, present) = try await school.database.read { tx in
             (
                 try Card.open(of: people, in: tx), try SpareCard.all(of: place, in: tx),
@@ -166,7 +171,9 @@ import Testing
     @Test("a leaver's card goes to a newcomer; without one he finds it open when he comes back; a list opens no lost card")
     func leaving() async throws {
         try await school.open()
-        let (masha, other, outbox) = (school.masha, school.pupils[1], school.outbox)
+        let masha = school.masha
+        let other = school.pupils[1]
+        let outbox = school.outbox
         func holder() async throws -> UUID? {
             try await school.database.read { tx in
                 let number = try CardNumber(SchoolWithLibrary.card)
@@ -195,7 +202,9 @@ import Testing
 
     @Test("AX-03: a social card alone opens the gate") func socialCard() async throws {
         try await school.open()
-        let (pupil, outbox, number) = (school.pupils[1], school.outbox, try CardNumber("04A2B3C4D5E680"))
+        let pupil = school.pupils[1]
+        let outbox = school.outbox
+        let number = try CardNumber("04A2B3C4D5E680")
         try await school.database.transaction {
             _ = try AssignCard(person: pupil, number: number, kind: .socialCard).run(in: $0, outbox: outbox)
         }

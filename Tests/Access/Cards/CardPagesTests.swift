@@ -151,7 +151,8 @@ import Web
     @Test("the home page speaks of a blocked card while a temporary one stands in, and no more once the school has given another")
     func blockedAtHome() async throws {
         try await school.story { [school, ofMasha] client in
-            let (mother, secretary) = (try await school.browser(client, school.mother), try await school.browser(client, school.secretary))
+            let mother = try await school.browser(client, school.mother)
+            let secretary = try await school.browser(client, school.secretary)
             let card = try #require(try await school.database.rows("select id from card", as: UUID.self).first)
             #expect(try await secretary.post("/access/cards/\(card.text)/status", ["status": "blocked"]).status == .seeOther)
             #expect(try await mother.get("\(ofMasha)/blocked-cards").body.contains("Карта заблокирована школой"))

@@ -13,7 +13,10 @@ import Testing
 @Suite("Cards that wait for their person", .database(AccessService.migrations)) struct WaitingCardTests {
     @Test("ID-38: a leaver's line is in his file and goes with him, not that of another school; nobody's line goes after 180 days")
     func kept() async throws {
-        let (database, leaver, school, now) = (TestDatabase.current.database, UUID.v7(), UUID.v7(), Date())
+        let database = TestDatabase.current.database
+        let leaver = UUID.v7()
+        let school = UUID.v7()
+        let now = Date()
         let pupil = PupilChanged(
             personID: leaver, version: 1, schoolID: school, classID: nil, accountNumber: "0270000001", pupilCode: "I44F2EUE1",
             rosterNumber: "7", ended: true)

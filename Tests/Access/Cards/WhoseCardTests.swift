@@ -67,7 +67,8 @@ import Testing
     @Test("AX-04: a temporary card is its holder's from the moment he gets it to its last day") func temporary() async throws {
         try await school.open()
         try await school.addGate("gate-1")
-        let (school, number) = (school, try CardNumber("0007654321"))
+        let school = school
+        let number = try CardNumber("0007654321")
         try await change(daysAgo: 4) { tx in
             try tx.execute(
                 """
@@ -88,7 +89,8 @@ import Testing
 
     @Test("BY-10: another school's gate names nobody, but for the days on which the pupil learned there") func otherSchool() async throws {
         try await school.open()
-        let (school, before) = (school, UUID.v7())
+        let school = school
+        let before = UUID.v7()
         try await school.addGate("gate-1", of: before)
         let moved = PupilChanged(
             personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0270000000",

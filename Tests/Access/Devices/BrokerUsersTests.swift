@@ -27,7 +27,8 @@ import Testing
     private func register(
         _ name: String, at place: BrokerPlace? = nil, in other: Database? = nil
     ) async throws -> RegisterDevice.Credentials {
-        let (place, outbox) = (place ?? self.place, outbox)
+        let place = place ?? self.place
+        let outbox = outbox
         return try await (other ?? database).transaction {
             try RegisterDevice(school: .v7(), name: name, place: "Двор", direction: nil, broker: place).run(in: $0, outbox: outbox)
         }

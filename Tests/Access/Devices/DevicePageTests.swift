@@ -17,7 +17,8 @@ import Testing
 
     private func story(_ tell: @escaping @Sendable (Browser) async throws -> Void) async throws {
         try await school.story { [school] client in
-            let (person, role) = (UUID.v7(), RoleHeld(schoolID: school.school, role: .operatorOfSystem))
+            let person = UUID.v7()
+            let role = RoleHeld(schoolID: school.school, role: .operatorOfSystem)
             try await school.database.transaction {
                 _ = try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [role], children: []))], in: $0)
             }
@@ -177,7 +178,9 @@ import Testing
     func keptMessages() async throws {
         try await story { [self] installer in
             _ = try await installer.post(devices, ["name": "gate-1", "place": "Двор"])
-            let (gate, now, masha) = (try await device("gate-1"), Date(), school.masha)
+            let gate = try await device("gate-1")
+            let now = Date()
+            let masha = school.masha
             try await school.database.transaction { tx in
                 let wrong = DeviceMessage(device: "gate-1", kind: .status, receivedAt: now - 90_000, body: [0, 255], fault: .notJSON)
                 try DeviceMessage.note([wrong], in: tx)

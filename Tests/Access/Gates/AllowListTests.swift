@@ -21,7 +21,8 @@ import Testing
     @Test("a fire input does not wait for whoever holds its device's row, and a status leaves what is known of the clock")
     func statusWaitsForNobody() async throws {
         let site = SchoolWithLists()
-        let (database, replies) = (site.database, site.replies)
+        let database = site.database
+        let replies = site.replies
         let gate = try await site.register("here").deviceID
         try await database.execute("update device set clock_ahead_seconds = 500")
         let (held, holding) = AsyncStream.makeStream(of: Void.self)
@@ -53,7 +54,9 @@ import Testing
     @Test("AX-02, AX-04: lists follow issue, block, a temporary card and its end, moving, leaving, staff and erasure")
     func follows() async throws {
         let site = SchoolWithLists()
-        let (database, outbox, school) = (site.database, site.outbox, site.school)
+        let database = site.database
+        let outbox = site.outbox
+        let school = site.school
         try await site.register("here")
         try await site.register("there", at: site.other)
         try await site.place([masha, egor], at: school)
@@ -93,7 +96,8 @@ import Testing
         try await site.place([egor], at: site.other)
         #expect(try await site.opening(at: "here") == ["AA0001"])
         #expect(try await site.opening(at: "there") == ["AA0002"])
-        let (moved, today) = (try CardNumber("AA0002", as: .hex), site.today)
+        let moved = try CardNumber("AA0002", as: .hex)
+        let today = site.today
         #expect(try await database.read { try Admission.of(moved, at: school, on: today, in: $0) } == .refused(.notOfThisSchool, nil))
         try await site.place([egor], at: site.other, ended: true)
         try await site.employ(teacher, at: [school, site.other])
@@ -166,7 +170,8 @@ import Testing
             select person, person, to_hex(x'A00000'::int + place), x'A00000'::int + place, x'FFFFFF'::int, place, 'serviceCard', 'active'
             from unnest(\(pupils)) with ordinality as pupil (person, place)
             """)
-        let (now, database) = (site.now, site.database)
+        let now = site.now
+        let database = site.database
         async let one = SchoolWithLists.sent(at: now, in: database)
         async let another = SchoolWithLists.sent(at: now, in: database)
         let all = try await one + another

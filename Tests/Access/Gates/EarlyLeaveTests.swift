@@ -37,7 +37,8 @@ import Testing
         try await site.equip()
         try await site.setRule(lastGrade: 7)
         #expect(try await !isHeld(at: "10:00"), "nothing is known of the day")
-        let (own, other) = (UUID.v7(), UUID.v7())
+        let own = UUID.v7()
+        let other = UUID.v7()
         let lessons = [
             Site.lesson(1), Site.lesson(2), Site.lesson(3, group: own), Site.lesson(4, group: other), Site.lesson(5, isCancelled: true),
             Site.lesson(6, isClub: true),
@@ -94,7 +95,8 @@ import Testing
             try await site.equip()
             try await site.addGate("yard", place: "Двор")
             try await site.addGate("lobby", place: "Только вход", direction: .entered)
-            let (head, mother) = (try await school.browser(client, site.head), try await school.browser(client, school.mother))
+            let head = try await school.browser(client, site.head)
+            let mother = try await school.browser(client, school.mother)
             let keeper = try await school.browser(client, school.gateGuard)
             let form = ["day": school.today.iso, "from": "11:00"]
             #expect(try await !mother.get("/access/attendance").body.contains(childPath))
@@ -160,7 +162,8 @@ import Testing
     {
         try await school.story { [self] client in
             try await useRule()
-            let (teacher, mother) = (try await school.browser(client, school.teacher), try await school.browser(client, school.mother))
+            let teacher = try await school.browser(client, school.teacher)
+            let mother = try await school.browser(client, school.mother)
             func form(_ who: UUID, _ from: String) -> [String: String] { ["pupil": who.text, "day": school.today.iso, "from": from] }
             #expect(try await teacher.visit("/access/early-leave").body.contains("Весь класс"))
             #expect(try await teacher.post(classPath, form(school.mother, "9:00")).status == .unprocessableContent)

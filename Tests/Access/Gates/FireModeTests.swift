@@ -40,9 +40,8 @@ import Testing
             try await site.addGate("clock", place: "Учительская", settings: DeviceSettings(make: .zkTeco, serial: "A1"))
             try await site.setRule(lastGrade: 7)
             try await site.publish([1: [SchoolWithOnlineGate.lesson(1)]])
-            let (keeper, head) = (
-                try await site.school.browser(client, site.school.gateGuard), try await site.school.browser(client, site.head)
-            )
+            let keeper = try await site.school.browser(client, site.school.gateGuard)
+            let head = try await site.school.browser(client, site.head)
             let path = "/access/schools/\(site.school.school.text)/fire"
             let calm = try await keeper.visit("/access/fire").body
             // The head reads who is inside, and lets nobody in.
@@ -86,7 +85,8 @@ import Testing
     func fireInput() async throws {
         try await site.school.open()
         try await site.equip()
-        let (gate, school) = (try await site.gate(), site.school)
+        let gate = try await site.gate()
+        let school = site.school
         try await site.database.transaction { try FireMode.heard(false, from: gate, in: $0) }
         #expect(try await !isOn())
         for fire in [true, true, false] { try await site.database.transaction { try FireMode.heard(fire, from: gate, in: $0) } }

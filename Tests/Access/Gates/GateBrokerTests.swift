@@ -70,7 +70,8 @@ import Testing
     @Test("AX-02: gates get their lists over MQTT and AMQP and confirm them, and a block reaches both without waiting for a round")
     func bothProtocols() async throws {
         let site = SchoolWithLists()
-        let (masha, database) = (UUID.v7(), site.database)
+        let masha = UUID.v7()
+        let database = site.database
         let byMQTT = try await site.register("by-mqtt", broker: place)
         let byAMQP = try await site.register("by-amqp", broker: place)
         try await site.register("away", broker: place)
@@ -86,7 +87,8 @@ import Testing
             let sender = SendLists(database: database, post: post(), logger: logger, pause: .seconds(3600))
             let replies = ModeReplies(owed: site.replies, database: database, post: post(), logger: logger)
 
-            let (first, second) = (GateListener(of: "by-mqtt", at: place), GateListener(of: "by-amqp", at: place))
+            let first = GateListener(of: "by-mqtt", at: place)
+            let second = GateListener(of: "by-amqp", at: place)
             let heard = folder.appending(path: "mqtt")
             let subscriber = try ChildProcess(
                 "stdbuf", ["-oL", "mosquitto_sub", "-d", "-i", first.user, "-t", first.mqttTopic] + mqtt(as: first.user, byMQTT.password),
@@ -171,7 +173,8 @@ import Testing
             await administrator.close()
             #expect(try await users.reconcile() == 4)
             #expect(try await users.reconcile() == 0)
-            let (ours, theirs) = (GateListener(of: "gate-1", at: place).user, GateListener(of: "gate-11", at: place).user)
+            let ours = GateListener(of: "gate-1", at: place).user
+            let theirs = GateListener(of: "gate-11", at: place).user
 
             func binds(_ key: String, to queue: String, as user: String, _ password: String) async throws -> Bool {
                 let channel = BrokerChannel(try broker(as: user, password))

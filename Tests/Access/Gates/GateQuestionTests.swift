@@ -55,7 +55,8 @@ import Testing
         #expect(decision.verdict == .admitted && log.statements.count == 3, "\(log.statements.map(\.text))")
         #expect(decision.verdict.answer(to: asked.question) == GateAnswer(id: "1", allow: true, reason: "admitted", text: "Проходите"))
 
-        let (asker, published) = (Asker(), try await site.count("outbox"))
+        let asker = Asker()
+        let published = try await site.count("outbox")
         let desk = asker.desk(site.database, logger)
         #expect(await asker.ask(desk, question("1", "in")) == "admitted")
         #expect(try await site.count("refusal") == 0)
@@ -142,7 +143,8 @@ import Testing
         try await lists.place(dice.some(of: people, percent: 10), at: lists.other)
         try await lists.place(dice.some(of: people, percent: 10), at: lists.school, ended: true)
         for (name, format) in formats {
-            let (listed, now) = (try await lists.opening(at: name), lists.now)
+            let listed = try await lists.opening(at: name)
+            let now = lists.now
             let texts = Set(values.compactMap { format.write(CardNumber(value: UInt64($0), mask: 0xFFFF_FFFF)) })
             let allowed = try await lists.database.read { tx in
                 let gate = try #require(try Device.named([name], in: tx)[name])
@@ -185,11 +187,14 @@ import Testing
         let parts = try await AccessService.parts(
             database: site.database, settings: ["rabbitmq.url": try TestServers.amqp, "messaging.prefix": prefix],
             outbox: Outbox(service: "access", prefix: prefix))
-        let (edge, questions, answers) = (prefix + "school.edge", prefix + AnswerQuestions.queue.name, prefix + "answers")
+        let edge = prefix + "school.edge"
+        let questions = prefix + AnswerQuestions.queue.name
+        let answers = prefix + "answers"
         let listener = Topology(
             exchanges: [Topology.Exchange("school.edge")], queues: [Topology.Queue("answers", arguments: ["x-queue-type": "classic"])],
             bindings: [Topology.Binding(exchange: "school.edge", queue: "answers", key: "gate.gate-1.answer")])
-        let (channel, publisher) = (BrokerChannel(parts.broker), Publisher(parts.broker, logger: logger))
+        let channel = BrokerChannel(parts.broker)
+        let publisher = Publisher(parts.broker, logger: logger)
         try await channel.declare(listener.merging(AnswerQuestions.queue.topology).prefixed(by: prefix))
         func ask(_ id: String) async throws {
             let body = Array(question(id, "in").utf8)

@@ -86,7 +86,8 @@ struct SchoolWithOnlineGate: Sendable {
     }
 
     func setInside(_ isInside: Bool, _ person: UUID, daysAgo: Int = 0) async throws {
-        let (gate, since) = (try await gate(), at("8:00") - Double(daysAgo) * 86_400)
+        let gate = try await gate()
+        let since = at("8:00") - Double(daysAgo) * 86_400
         try await database.execute("delete from presence where person_id = \(person)")
         try await database.execute(
             """

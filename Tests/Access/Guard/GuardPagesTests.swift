@@ -185,7 +185,8 @@ import Web
     @Test("BY-09: a passage wakes the live pages of its own school, and of no other") func news() async throws {
         try await school.open()
         try await school.openGate()
-        let (own, other) = (GateNews.passagesHeard.changes(of: school.school), GateNews.passagesHeard.waiter(for: .v7()))
+        let own = GateNews.passagesHeard.changes(of: school.school)
+        let other = GateNews.passagesHeard.waiter(for: .v7())
         try await school.pass(0, .entered, at: school.now)
         await GateNews.passagesHeard.tell(school.database)
         var wakes = own.makeAsyncIterator()

@@ -21,7 +21,8 @@ import Web
 
     @Test("AX-06: lent by card at the counter, seen and prolonged at home, taken back by its number") func wholeWay() async throws {
         try await school.story { [school, place] client in
-            let (librarian, mother) = (try await school.browser(client, school.librarian), try await school.browser(client, school.mother))
+            let librarian = try await school.browser(client, school.librarian)
+            let mother = try await school.browser(client, school.mother)
             let book = [
                 "title": "Капитанская дочка", "author": "Пушкин А. С.", "kind": "fiction", "numbers": "1001-1002", "once": UUID().text,
             ]
@@ -103,9 +104,8 @@ import Web
             let book = try await school.book("Дубровский", copies: 2, numbered: 500)
             _ = try await school.lend(.book(book), to: school.masha, until: school.today - 5)
             _ = try await school.lend(.book(book), to: school.pupils[1], until: school.today + 5)
-            let (librarian, teacher) = (
-                try await school.browser(client, school.librarian), try await school.browser(client, school.teacher)
-            )
+            let librarian = try await school.browser(client, school.librarian)
+            let teacher = try await school.browser(client, school.teacher)
             let own = try #require(try await teacher.get("/access/class-books").location)
             for page in [try await librarian.get("\(place)/library/overdue"), try await teacher.get(own)] {
                 Self.isWhole(page)

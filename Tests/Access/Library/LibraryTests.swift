@@ -42,7 +42,8 @@ import Testing
 
     @Test("A book whose stored words have «й» as a letter and an accent is found by either spelling") func decomposed() async throws {
         try await school.open()
-        let (book, home) = (try await school.book("Чайка", copies: 1), school.school)
+        let book = try await school.book("Чайка", copies: 1)
+        let home = school.school
         let stored = "чаи\u{306}ка"
         _ = try await school.database.transaction { try $0.execute("update library_book set words = \(stored) where id = \(book)") }
         for typed in ["Чайка", stored] {
@@ -127,8 +128,11 @@ import Testing
 
     @Test("a family prolongs a book once, a textbook never; the librarian as often as he likes") func prolonging() async throws {
         try await school.open()
-        let (novel, algebra) = (try await school.book("Дубровский", copies: 1), try await school.book("Алгебра", .textbook, copies: 1))
-        let (outbox, today, counter) = (school.outbox, school.today, school.counter)
+        let novel = try await school.book("Дубровский", copies: 1)
+        let algebra = try await school.book("Алгебра", .textbook, copies: 1)
+        let outbox = school.outbox
+        let today = school.today
+        let counter = school.counter
         func prolong(_ loan: Loan) async throws -> Bool {
             try await school.database.transaction { try LibraryCounter.prolong(loan.id, on: today, outbox, in: $0) }
         }
@@ -170,7 +174,9 @@ import Testing
         try await school.open()
         let book = try await school.book("Дубровский", copies: 3)
         for pupil in school.pupils.prefix(2) { _ = try await school.lend(.book(book), to: pupil) }
-        let (id, home, masha) = (UUID.v7(), school.school, school.masha)
+        let id = UUID.v7()
+        let home = school.school
+        let masha = school.masha
         func leavers(after state: TransferState, version: Int64) async throws -> [UUID] {
             let transfer = TransferChanged(
                 transferID: id, version: version, personID: masha, fromSchoolID: home, toSchoolID: .v7(), toClassID: .v7(), state: state)

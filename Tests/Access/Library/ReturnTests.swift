@@ -41,7 +41,8 @@ import Testing
             let librarian = try await school.browser(client, school.librarian)
             let book = try await school.book("Сказки", copies: 2, numbered: 1001)
             let loan = try await school.lend(.book(book), to: school.masha)
-            let (loss, title) = ("/access/library-loans/\(loan.id.text)/loss", "/access/library-books/\(book.text)")
+            let loss = "/access/library-loans/\(loan.id.text)/loss"
+            let title = "/access/library-books/\(book.text)"
             #expect(try await librarian.get("\(place)/library?reader=\(school.masha.text)").body.contains(loss))
             #expect(try await school.browser(client, school.mother).post(loss).status != .seeOther)
             for _ in 1...2 {

@@ -39,7 +39,8 @@ struct SchoolWithLibrary: Sendable {
     var counter: LibraryCounter { LibraryCounter(school: school, librarian: librarian, today: today, now: now, outbox: outbox) }
 
     func open() async throws {
-        let (school, outbox) = (self, outbox)
+        let school = self
+        let outbox = outbox
         try await database.transaction { tx in
             try school.settle(in: tx)
             try AssignCard(person: school.masha, number: CardNumber(Self.card), written: Self.card, kind: .serviceCard)
@@ -92,7 +93,9 @@ struct SchoolWithLibrary: Sendable {
     func book(
         _ title: String, _ kind: BookFacts.Kind = .fiction, copies: Int, numbered first: Int? = nil, grades: Grades? = nil
     ) async throws -> UUID {
-        let (id, school, now) = (UUID.v7(), school, now)
+        let id = UUID.v7()
+        let school = school
+        let now = now
         try await database.transaction { tx in
             try KeepBook(school: school, facts: BookFacts(kind: kind, title: title, grades: grades)).add(id, in: tx, at: now)
             let keep = KeepCopies(school: school, book: id)

@@ -35,7 +35,8 @@ import Testing
             }
         }
         for index in passages.indices where passages[index].isIn == nil {
-            let (this, last) = (passages[index].second, index > 0 ? passages[index - 1] : Mark(second: 0, device: "", isIn: false))
+            let this = passages[index].second
+            let last = index > 0 ? passages[index - 1] : Mark(second: 0, device: "", isIn: false)
             let days = this / 86_400 - last.second / 86_400
             let isNight = days == 1 && last.second % 86_400 >= 18 * 3600 && this % 86_400 < 7 * 3600
             passages[index].isIn = !(last.isIn == true && (days == 0 || isNight))
@@ -61,7 +62,8 @@ import Testing
 
     @Test("BY-09: passages, presence and what others are told are the model's, whatever is reordered, batched and repeated")
     func anyOrder() async throws {
-        let (school, outbox) = (UUID.v7(), outbox)
+        let school = UUID.v7()
+        let outbox = outbox
         try await database.transaction { tx in
             for name in ["wall", "gate", "yard"] {
                 _ = try RegisterDevice(school: school, name: name, place: name, direction: name == "yard" ? .left : nil).run(
@@ -78,7 +80,8 @@ import Testing
             arrivals.removeLast(batch.arrivals.count)
             _ = try await database.transaction { try batch.run(in: $0, outbox: outbox) }
         }
-        let (people, first) = (lives.map(\.person), SchoolZone.moscow.day(of: start))
+        let people = lives.map(\.person)
+        let first = SchoolZone.moscow.day(of: start)
         let stored = try await database.read { try Passage.of(people, from: first, to: first + 6, in: $0) }
         let presence = try await database.rows("select person_id, is_inside, since from presence", as: UUID.self, Bool.self, Date.self)
         let heard = try await heard(&dice)

@@ -66,7 +66,8 @@ import Testing
             try await school.addGate("gate-1")
             try await school.deliver([school.held(0, "00:00:00", ["direction": "in"])])
             let id = try #require(try await passages().first).id
-            let (keeper, mother) = (try await school.browser(client, school.gateGuard), try await school.browser(client, school.mother))
+            let keeper = try await school.browser(client, school.gateGuard)
+            let mother = try await school.browser(client, school.mother)
             let lastMinute = try #require(TimeOfDay("23:59"))
             let ahead = CorrectPassage(
                 passage: id, school: school.school, change: .set(.left, lastMinute), reason: "?", by: school.gateGuard)

@@ -26,7 +26,8 @@ import Web
 
     @Test("BY-09: the time of a press does not depend on the telephone's clock, and is never later than it was") func clocks() {
         let now = Date(timeIntervalSince1970: 1_800_000_000)
-        let (heard, pressed) = (now - 3600, now - 600)
+        let heard = now - 3600
+        let pressed = now - 600
         for jump in [0, 86_400, -86_400, 4e9, -4e9, -300] as [TimeInterval] {
             #expect(Self.press(.v7(), at: pressed, heard: heard, sent: now, jump: jump).moment.time(receivedAt: now) == pressed)
         }
@@ -44,20 +45,25 @@ import Web
     @Test("BY-09: telephones that began apart give the same roll calls in any order, with repeats and clocks that were set")
     func merging() async throws {
         try await school.open()
-        let (place, sender, pupils) = (school.school, school.gateGuard, school.pupils)
+        let place = school.school
+        let sender = school.gateGuard
+        let pupils = school.pupils
         let now = Date(timeIntervalSince1970: 1_800_000_000)
         // Yesterday's drill that nobody ended, today's that the guard ended, and an alarm half an hour after it.
         let alarms = [now - 86_400, now - 3600, now - 1200]
         for seed in 0..<8 as Range<UInt64> {
             var dice = SeededGenerator(seed: seed)
-            var (batches, expected) = ([[RollCallMarks]](), [Set<UUID>]())
+            var batches = [[RollCallMarks]]()
+            var expected = [Set<UUID>]()
             for (number, alarm) in alarms.enumerated() {
                 var standing: [UUID: UUID] = [:]
                 for phone in 0..<3 {
-                    let (start, jump) = (UUID.v7(), [0, 0, 3 * 86_400, -3 * 86_400].randomElement(using: &dice) ?? 0)
+                    let start = UUID.v7()
+                    let jump = [0, 0, 3 * 86_400, -3 * 86_400].randomElement(using: &dice) ?? 0
                     let began = alarm + Double(Int.random(in: 0..<240, using: &dice))
                     let first = RollCallMarks(starts: [Self.press(start, at: began, heard: alarm - 900, sent: now, jump: Double(jump))])
-                    var (ticked, unticked) = (first, first)
+                    var ticked = first
+                    var unticked = first
                     ticked.ticks = pupils.filter { _ in Bool.random(using: &dice) }.map { Tick(id: .v7(), start: start, person: $0) }
                     unticked.ticks = ticked.ticks.filter { _ in Bool.random(using: &dice) }.map {
                         Tick(id: $0.id, start: start, person: $0.person, isWithdrawn: true)
@@ -106,10 +112,13 @@ import Web
     func drill() async throws {
         try await school.story { [self] client in
             try await school.openGate()
-            let (now, start, pupils) = (Date(), UUID.v7(), school.pupils)
+            let now = Date()
+            let start = UUID.v7()
+            let pupils = school.pupils
             for place in 0..<3 { try await school.pass(place, .entered, at: max(now - 240, SchoolZone.moscow.start(of: school.today))) }
             try await school.pass(1, .left, at: now)
-            let (teacher, keeper) = (try await school.browser(client, school.teacher), try await school.browser(client, school.gateGuard))
+            let teacher = try await school.browser(client, school.teacher)
+            let keeper = try await school.browser(client, school.gateGuard)
             let begin = RollCallMarks.Press(start: start, now: now)
             let ticks = [
                 Tick(id: .v7(), start: start, person: pupils[0], by: school.teacher), Tick(id: .v7(), start: start, person: pupils[4]),
@@ -161,7 +170,8 @@ import Web
         async throws
     {
         try await school.story { [self] client in
-            let (start, keeper) = (UUID.v7(), try await school.browser(client, school.gateGuard))
+            let start = UUID.v7()
+            let keeper = try await school.browser(client, school.gateGuard)
             let begin = RollCallMarks.Press(start: start, now: Date())
             let call = try #require(try await send(RollCallMarks(starts: [begin]), by: keeper).call)
             #expect(try await keeper.get("/access/roll-call").body.contains("data-school=\"\(school.school.text)\""))
@@ -206,7 +216,9 @@ import Web
     @Test("BY-09: outside an alarm, list and result tell a reader only where those are whom he may see anyway") func sight() async throws {
         try await school.story { [self] client in
             try await school.openGate()
-            let (now, place, other) = (Date(), school.school, UUID.v7())
+            let now = Date()
+            let place = school.school
+            let other = UUID.v7()
             for pupil in 0..<2 { try await school.pass(pupil, .entered, at: max(now - 240, SchoolZone.moscow.start(of: school.today))) }
             try await school.pass(1, .left, at: now)
             let roles = [
@@ -216,13 +228,15 @@ import Web
             try await school.database.transaction {
                 try Directory.apply([Told(RightsChanged(personID: other, version: 1, roles: roles, children: []))], in: $0)
             }
-            let (teacher, keeper) = (try await school.browser(client, school.teacher), try await school.browser(client, school.gateGuard))
+            let teacher = try await school.browser(client, school.teacher)
+            let keeper = try await school.browser(client, school.gateGuard)
             let colleague = try await school.browser(client, other)
             _ = try await keeper.post("/access/schools/\(place.text)/visitors", ["name": "Гость"])
             @Sendable func located(_ reader: Browser) async throws -> [String] {
                 try await send(RollCallMarks(), by: reader).groups.flatMap(\.people).filter { $0.isInside || $0.leftAt != nil }.map(\.name)
             }
-            let (pupils, all) = (["Белова Маша", "Волков Егор"], ["Белова Маша", "Волков Егор", "Гость"])
+            let pupils = ["Белова Маша", "Волков Егор"]
+            let all = ["Белова Маша", "Волков Егор", "Гость"]
             #expect(try await [located(keeper), located(teacher), located(colleague)] == [all, pupils, []])
             let copy = try await send(RollCallMarks(), by: colleague).groups
             #expect(copy.first?.people.count { $0.isWithheld == true } == 5 && !copy.contains { $0.id == "visitors" })

@@ -36,7 +36,8 @@ import Testing
     }
 
     private func take(_ arrival: Arrival, at now: Date) async throws {
-        let (place, outbox) = (school.school, school.outbox)
+        let place = school.school
+        let outbox = school.outbox
         try await school.database.transaction { tx in
             switch arrival {
             case .gate(let body):
@@ -66,7 +67,8 @@ import Testing
         var last: [UUID: (way: Direction, at: Date)] = [:]
         var number = 0
         for (place, pupil) in school.pupils.enumerated() {
-            var (time, way) = (school.now - 3600 + Double(dice.below(60)), Direction.entered)
+            var time = school.now - 3600 + Double(dice.below(60))
+            var way = Direction.entered
             for _ in 0...dice.below(6) {
                 time += Double(110 + dice.below(300))
                 number += 2
@@ -90,7 +92,8 @@ import Testing
             }
         }
         for arrival in arrivals.sorted(by: { $0.at < $1.at }) { try await take(arrival.what, at: arrival.at) }
-        let (here, today) = (school.school, school.today)
+        let here = school.school
+        let today = school.today
         let inside = try await school.database.read { try Presence.inside(school: here, on: today, in: $0) }
         let expected = last.filter { $0.value.way == .entered }
         #expect(Set(inside.keys) == Set(expected.keys))
@@ -123,7 +126,8 @@ import Testing
             #expect(try await mother.get("/access/attendance").body.contains("Вошла, записала охрана"))
             // Out again, as through the gate.
             #expect(try await keeper.post(path, ["person": school.masha.text, "way": "left"]).location?.contains("done=left") == true)
-            let (here, today) = (school.school, school.today)
+            let here = school.school
+            let today = school.today
             let inside = try await school.database.read { try Presence.inside(school: here, on: today, in: $0) }
             #expect(inside.isEmpty)
             // From a sheet of paper, and the sheet lay there twice.
@@ -233,8 +237,10 @@ import Testing
     func term() async throws {
         try await school.open()
         try await nameTeacher()
-        let (school, id) = (school, UUID.v7())
-        let (came, now) = (school.today - 20, school.now)
+        let school = school
+        let id = UUID.v7()
+        let came = school.today - 20
+        let now = school.now
         let facts = Visitor.Facts(name: "Лосев Фёдор", host: school.teacher, from: came, until: came)
         let admit = AdmitVisitor(visitor: id, gateGuard: school.gateGuard, today: came, now: now - 20 * 86_400, outbox: school.outbox)
         let outcome = try await school.database.transaction { tx -> AdmitVisitor.Outcome in

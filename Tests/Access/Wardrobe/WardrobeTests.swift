@@ -14,14 +14,16 @@ import Testing
     @Test("SC-04: a card gets a hook and frees it, from two places at once too; held twice it means once", arguments: Seeds.of(0..<4))
     func hooks(seed: Int) async throws {
         try await school.open()
-        let (wardrobe, database) = (Wardrobe(school: school.school), school.database)
+        let wardrobe = Wardrobe(school: school.school)
+        let database = school.database
         try await database.transaction { try wardrobe.set(hooks: 3, in: $0) }
         var dice = SeededGenerator(seed: seed)
         var now = school.now
         for _ in 0..<15 {
             now += 60
             let before = Set(try await database.read { try wardrobe.coats(in: $0) }.map(\.person))
-            let (moment, people) = (now, dice.some(of: school.pupils))
+            let moment = now
+            let people = dice.some(of: school.pupils)
             let touched = try await withThrowingTaskGroup(of: (UUID, Wardrobe.Touched).self) { group in
                 for person in people + people {
                     group.addTask { (person, try await database.transaction { try wardrobe.touch(person, at: moment, in: $0) }) }

@@ -34,7 +34,8 @@ import Testing
     }
 
     private func place(_ step: PupilStep) async throws {
-        let (isApplied, school) = (step.placeVersion.isMultiple(of: 2), school)
+        let isApplied = step.placeVersion.isMultiple(of: 2)
+        let school = school
         let home = isApplied ? step.toClassID : step.fromClassID
         let left = isApplied && step.fromClassID != home ? step.fromClassID : nil
         let pupil = PupilChanged(
@@ -49,7 +50,8 @@ import Testing
 
     /// - Returns: false when the message has to wait.
     private func hear(_ version: Int64) async throws -> Bool {
-        let (heard, outbox) = (Received(event(version)), school.outbox)
+        let heard = Received(event(version))
+        let outbox = school.outbox
         do {
             try await school.database.transaction { try WhenYearChanges.react(to: heard, in: $0, outbox) }
             return true
@@ -144,7 +146,8 @@ import Testing
     @Test("MV-13, EX-3: the librarian finds what is not back and gives the new set; the director counts it and takes the data away")
     func booksAndExport() async throws {
         try await school.story { client in
-            let (school, director) = (school, UUID.v7())
+            let school = school
+            let director = UUID.v7()
             try await openClasses()
             let rights = RightsChanged(
                 personID: director, version: 1, roles: [RoleHeld(schoolID: school.school, role: .director)], children: [])
@@ -161,7 +164,8 @@ import Testing
                     .run(at: moment, writtenAt: moment, in: tx, outbox: school.outbox)
             }
             for step in steps(2) { try await place(step) }
-            let (librarian, head) = (try await school.browser(client, school.librarian), try await school.browser(client, director))
+            let librarian = try await school.browser(client, school.librarian)
+            let head = try await school.browser(client, director)
             let here = "/access/schools/\(school.school.text)"
             let counter = try await librarian.get("\(here)/library").body
             #expect(counter.contains("У выпускников и выбывших 2 книги.") && counter.contains("Не сдано 8 учебников прошлого года."))
@@ -170,7 +174,8 @@ import Testing
             let found = try await librarian.get("\(here)/library?reader=%D0%91%D0%B5%D0%BB%D0%BE%D0%B2%D0%B0").body
             #expect(found.contains("Алгебра"))
 
-            let (nextClass, counterOfBooks) = (nextClass, school.counter)
+            let nextClass = nextClass
+            let counterOfBooks = school.counter
             let given = try await school.database.transaction { try counterOfBooks.lend([geometry, physics], toClass: nextClass, in: $0) }
             #expect(given == 6)
             let page = try await librarian.get("/access/classes/\(nextClass.text)/textbooks").body

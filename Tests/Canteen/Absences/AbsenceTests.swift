@@ -43,7 +43,8 @@ extension CanteenOfTests {
     func hours() async throws {
         try await canteen.open()
         try await canteen.serve()
-        let (today, morning) = (canteen.today, canteen.morning)
+        let today = canteen.today
+        let morning = canteen.morning
         try await canteen.order(today, isStanding: true, at: morning)
         let early = canteen.note(at: morning)
         try await canteen.hear(early)
@@ -86,7 +87,8 @@ extension CanteenOfTests {
     func withdrawnLate() async throws {
         try await canteen.open()
         try await canteen.serve()
-        let (today, morning) = (canteen.today, canteen.morning)
+        let today = canteen.today
+        let morning = canteen.morning
         try await canteen.order(today, at: morning)
         func lunch() async throws -> Place? { try await canteen.places(today).first { $0.meal == .lunch } }
         let late = canteen.note(at: canteen.now)
@@ -96,7 +98,8 @@ extension CanteenOfTests {
         #expect(try await canteen.cancelled().last?.ended == true)
 
         // Both parents wrote in time: the second note takes the day over from the first.
-        let (first, second) = (canteen.note(at: morning), canteen.note(at: morning + 60))
+        let first = canteen.note(at: morning)
+        let second = canteen.note(at: morning + 60)
         for note in [first, second, canteen.note(first.noteID, version: 2, at: canteen.now, ended: true)] { try await canteen.hear(note) }
         let told = try await canteen.cancelled()
         #expect(told.last { $0.noteID == first.noteID }?.ended == true && told.last { $0.noteID == second.noteID }?.saved.count == 1)
@@ -131,7 +134,9 @@ extension CanteenOfTests {
         var dice = SeededGenerator(seed: seed)
         try await canteen.open()
         try await canteen.serve()
-        let (today, morning, noon) = (canteen.today, canteen.morning, canteen.now)
+        let today = canteen.today
+        let morning = canteen.morning
+        let noon = canteen.now
         let classes = [canteen.masha: canteen.ownClass, canteen.timur: canteen.otherClass]
         let children = classes.keys.sorted { $0.uuidString < $1.uuidString }
         let start = Money(kopecks: 9_000)

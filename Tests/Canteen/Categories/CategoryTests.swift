@@ -65,7 +65,8 @@ extension CanteenOfTests {
     @Test("Each edit of a document tells the school's log who made it, and whether it took the category away") func edits() async throws {
         struct Message: Decodable { let data: MealEntitlementChanged }
         try await canteen.open()
-        let (today, clerk) = (canteen.today, UUID.v7())
+        let today = canteen.today
+        let clerk = UUID.v7()
         let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
         for _ in 1...2 { try await canteen.give(poor, to: canteen.masha, from: today - 9, until: nil) }
         try await canteen.database.transaction { [outbox = canteen.outbox] tx in
@@ -191,7 +192,8 @@ extension CanteenOfTests {
 
     @Test("AC-08: a family is warned once, two weeks ahead, unless the next document is there") func warning() async throws {
         try await canteen.open()
-        let (today, poor) = (canteen.today, try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82))
+        let today = canteen.today
+        let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
         for child in [canteen.masha, canteen.timur] { try await canteen.give(poor, to: child, from: today - 9, until: today + 15) }
         try await canteen.give(poor, to: canteen.timur, number: "2", from: today + 10, until: today + 300)
         let work = WarnOfEndingDocuments(database: canteen.database, outbox: canteen.outbox, logger: logger)
@@ -213,7 +215,9 @@ extension CanteenOfTests {
     @Test("SM-2, D-05: the accountant makes a category and reads no name; the pedagogue loads a list twice, and ends a document for good")
     func pages() async throws {
         try await Counter.story(canteen) { counter in
-            let (canteen, person, giver) = (counter.canteen, UUID.v7(), UUID.v7())
+            let canteen = counter.canteen
+            let person = UUID.v7()
+            let giver = UUID.v7()
             try await canteen.database.transaction { tx in
                 for (id, role) in [(person, Role.accountant), (giver, .socialPedagogue)] {
                     let roles = [RoleHeld(schoolID: canteen.school, role: role, classID: nil)]
@@ -246,7 +250,8 @@ extension CanteenOfTests {
                 3;Ким Тимофей;7А;многодетная семья;Удостоверение;16;01.11.2026;31.08.2027
                 """
             @Sendable func load() async throws -> String {
-                let (lists, about) = ("/canteen/schools/\(canteen.school.text)/category-lists", String(address.suffix(36)))
+                let lists = "/canteen/schools/\(canteen.school.text)/category-lists"
+                let about = String(address.suffix(36))
                 let sent = try await pedagogue.post(lists, ["about": about], file: "file", named: "льготники.csv", Data(list.utf8))
                 let preview = try #require(sent.location, "\(sent.status)")
                 let seen = try await pedagogue.get(preview).body
@@ -289,7 +294,8 @@ extension CanteenOfTests {
     @Test("A document is kept for its term after its last day, its category's, or the child's leaving; one that holds stays")
     func retention() async throws {
         _ = try await open(balance: 0)
-        let (today, database) = (canteen.today, canteen.database)
+        let today = canteen.today
+        let database = canteen.database
         let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
         let ending = try await canteen.category("Временная", .document, 1...11, [.lunch], roubles: 82)
         try await canteen.give(poor, to: canteen.masha, number: "term", from: today - 9, until: today)

@@ -98,7 +98,8 @@ import Testing
     @Test("While some charges have not been named nobody is accused; a purchase that was taken back is no difference")
     func halfAList() async throws {
         try await canteen.open()
-        let (tea, undone) = (UUID.v7(), UUID.v7())
+        let tea = UUID.v7()
+        let undone = UUID.v7()
         for sale in [tea, undone] { try await canteen.sell(sale) }
         try await canteen.accept(tea)
         try await canteen.giveUp(undone)

@@ -40,7 +40,8 @@ import Testing
     @Test("Another amount, and a charge that was lost with its refund, are listed and move no money")
     func listedOnly() async throws {
         try await canteen.open()
-        let (other, refunded) = (UUID.v7(), UUID.v7())
+        let other = UUID.v7()
+        let refunded = UUID.v7()
         for sale in [other, refunded] {
             try await canteen.sell(sale)
             try await canteen.accept(sale)
@@ -69,7 +70,10 @@ import Testing
     @Test("The accountant reads the differences of her school and marks them as checked, which a later comparison leaves so")
     func page() async throws {
         try await Counter.story(canteen) { counter in
-            let (person, lost, unknown, path) = (UUID.v7(), UUID.v7(), UUID.v7(), DifferencesPage.path)
+            let person = UUID.v7()
+            let lost = UUID.v7()
+            let unknown = UUID.v7()
+            let path = DifferencesPage.path
             let rights = RightsChanged(
                 personID: person, version: 1, roles: [RoleHeld(schoolID: canteen.school, role: .accountant, classID: nil)], children: [])
             let foreign = SaleDifference(

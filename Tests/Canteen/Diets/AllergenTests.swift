@@ -34,8 +34,10 @@ import Web
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (cook, mother) = (try await counter.reader(canteen.cook, sections: ["menu"]), try await counter.mother())
-            let (nurse, child) = (try await counter.reader(canteen.nurse, sections: ["diets"]), "/canteen/children/\(canteen.masha.text)")
+            let cook = try await counter.reader(canteen.cook, sections: ["menu"])
+            let mother = try await counter.mother()
+            let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
+            let child = "/canteen/children/\(canteen.masha.text)"
             for (name, allergens) in [("Кекс", "глютен, молоко"), ("Чай", "нет")] {
                 #expect(
                     try await cook.post("/canteen/kitchen/products", ["name": name, "price": "20", "allergens": allergens]).status

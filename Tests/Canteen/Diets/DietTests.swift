@@ -105,7 +105,9 @@ import Web
     func moves() async throws {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (school, home, nurse) = (UUID.v7(), UUID.v7(), UUID.v7())
+            let school = UUID.v7()
+            let home = UUID.v7()
+            let nurse = UUID.v7()
             try await canteen.database.transaction { tx in
                 try KeepDiet(child: canteen.masha, by: canteen.nurse, isNurse: true)
                     .say(.v7(), .allergy, "орехи", until: nil, in: tx, at: canteen.now)
@@ -126,9 +128,8 @@ import Web
                     ],
                     in: tx)
             }
-            let (old, new) = (
-                try await counter.reader(canteen.nurse, sections: ["diets"]), try await counter.reader(nurse, sections: ["diets"])
-            )
+            let old = try await counter.reader(canteen.nurse, sections: ["diets"])
+            let new = try await counter.reader(nurse, sections: ["diets"])
             #expect(try await old.get("/canteen/diets").body.contains("орехи"))
             #expect(try await !new.get("/canteen/diets").body.contains("орехи"))
             let moved = PupilChanged(
@@ -150,13 +151,13 @@ import Web
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
             let path = "/canteen/children/\(canteen.masha.text)/diet"
-            let (mother, nurse) = (try await counter.mother(), try await counter.reader(canteen.nurse, sections: ["diets"]))
+            let mother = try await counter.mother()
+            let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
             #expect(try await mother.post(path, ["kind": "allergy", "what": "фейхоа"]).status == .seeOther)
             try await canteen.order(canteen.today + 1, at: canteen.now)
             let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
-            let (cook, cashier) = (
-                try await counter.reader(canteen.cook, sections: ["menu"]), try await counter.reader(canteen.cashier, sections: ["till"])
-            )
+            let cook = try await counter.reader(canteen.cook, sections: ["menu"])
+            let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let home = "/canteen/classes/\(canteen.ownClass.text)"
             let pages = [
                 (nurse, "/canteen/diets"), (nurse, path), (teacher, path), (teacher, "\(home)/meals?day=\(canteen.today + 1)"),

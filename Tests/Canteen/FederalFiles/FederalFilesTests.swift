@@ -80,7 +80,8 @@ import Web
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (cook, nobody) = (try await counter.reader(canteen.cook, sections: ["menu"]), Browser(counter.client))
+            let cook = try await counter.reader(canteen.cook, sections: ["menu"])
+            let nobody = Browser(counter.client)
             let folder = "/canteen/food/\(canteen.school.text)"
             let path = "/canteen/kitchen/cycle"
             let form = ["ration": "1 классы", "day": (canteen.today + 4).iso]
@@ -89,7 +90,8 @@ import Web
             let read = try await canteen.database.read { try CyclicMenu.of(canteen.school, in: $0) }
             #expect(read.days.count == 10)
             for (number, meals) in read.days {
-                let (own, other) = (meals.filter { $0.ration == "1-4 классы" }, meals.filter { $0.ration == "1 классы" })
+                let own = meals.filter { $0.ration == "1-4 классы" }
+                let other = meals.filter { $0.ration == "1 классы" }
                 #expect(own.map(\.kind) == other.map(\.kind) && own.map(\.price) == other.map(\.price), "day \(number)")
                 #expect(own.flatMap(\.dishes).map(\.name) == other.flatMap(\.dishes).map(\.name), "day \(number)")
             }

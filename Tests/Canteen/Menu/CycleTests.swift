@@ -66,7 +66,8 @@ import Web
     func week() async throws {
         try await Counter.story(canteen) { counter in
             let (canteen, path) = (counter.canteen, "/canteen/kitchen/week")
-            let (school, monday) = (canteen.school, canteen.today + 3)
+            let school = canteen.school
+            let monday = canteen.today + 3
             try await canteen.database.transaction { tx in
                 for ration in ["1-4 классы", "5-11 классы"] {
                     try CyclicMenu.replace(ration, with: Self.cycle(ration, days: 1...10), school: school, in: tx)

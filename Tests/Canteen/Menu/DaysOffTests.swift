@@ -51,7 +51,8 @@ import Testing
         try await publish(version: 1, daysOff: [canteen.today])
         #expect(try await canteen.confirm() == 0)
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let portions = try await cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body
             #expect(portions.contains("В этот день питания нет") && !portions.contains("Борщ"))
             let offered = try await counter.mother().get("/canteen/meals").body

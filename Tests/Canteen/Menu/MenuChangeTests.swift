@@ -42,7 +42,8 @@ import Web
     {
         try await loadCycle()
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let day = canteen.today + 3
             func first(after changes: [String: String], isReplaced: Bool) async throws -> DraftDish {
                 #expect(try await cook.post("\(Self.path)/cycle", ["day": day.iso, "number": "1"]).status == .seeOther)
@@ -67,7 +68,8 @@ import Web
     @Test("BY-19: the federal files keep the school's sections, also one that the kitchen has edited") func sections() async throws {
         try await loadCycle()
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let day = canteen.today + 3
             func sections(in name: String) async throws -> [String?] {
                 let file = try await TableFile.read(cook.bytes("/canteen/food/\(canteen.school.text)/\(name)"), name: name)
@@ -91,8 +93,11 @@ import Web
     {
         try await loadCycle()
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
-            let (day, path, mother) = (canteen.today + 3, Self.path, try await counter.mother())
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
+            let day = canteen.today + 3
+            let path = Self.path
+            let mother = try await counter.mother()
             func told() async throws -> [String] {
                 try await canteen.database.read { try MenuOfDay.published(after: nil, limit: 9, in: $0) }.map {
                     "\($0.version) \($0.ended)"
@@ -131,7 +136,9 @@ import Web
             let withdraw = WithdrawMenu(school: canteen.school, day: day, by: canteen.cook)
             try await canteen.database.transaction { [outbox = canteen.outbox] in try withdraw.run(in: $0, outbox: outbox, at: now) }
         }
-        let (school, today, sale) = (canteen.school, canteen.today, UUID.v7())
+        let school = canteen.school
+        let today = canteen.today
+        let sale = UUID.v7()
         await #expect(throws: WithdrawMenu.Refused.isOver) { try await withdraw(today, at: canteen.now + 86_400) }
         let meal = try #require(try await canteen.database.read { try MenuOfDay.served(school: school, day: today, in: $0) }.first)
         try await canteen.sell(.v7())

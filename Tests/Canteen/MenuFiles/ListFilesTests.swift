@@ -29,7 +29,8 @@ import Testing
     func cycle() async throws {
         try await Counter.story(canteen) { counter in
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
-            let (path, form) = ("/canteen/kitchen/cycle", ["ration": "1-4 классы"])
+            let path = "/canteen/kitchen/cycle"
+            let form = ["ration": "1-4 классы"]
             let text = "\u{feff}Меню на осень\nДень\tПриём пищи\tБлюдо\tЦена\n1\tОбед\tБорщ\t41,50\n2\tЗавтрак\tКаша\t20\n"
             let file = try #require(text.data(using: .utf16LittleEndian))
             #expect(try await cook.post(path, form, file: "list", named: "menu.txt", file).status == .seeOther)
@@ -64,7 +65,8 @@ import Testing
     @Test("A cyclic menu waits in its preview, after the question about two prices; its Saturday's dinner is published")
     func preview() async throws {
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             func cycle() async throws -> CyclicMenu { try await canteen.database.read { try CyclicMenu.of(canteen.school, in: $0) } }
             let book = SampleBook("Неделя;День недели;Прием пищи;Блюда;Цена;Стоимость;Повар\n1;6;Ужин;Сырники <с> мёдом;30;44;Ильина")
             let sent = try await cook.post(MenuFileForms.path, ["ration": "все"], file: "list", named: "tm.xlsx", book.xlsx)
@@ -95,7 +97,8 @@ import Testing
     @Test("A day's menu that a program sends is stored at once, and the page names its date and its refused row") func atOnce() async throws
     {
         try await Counter.story(canteen) { counter in
-            let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
+            let canteen = counter.canteen
+            let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let day = canteen.today + 3
             let book = SampleBook("День;04.03.2027\n" + MenuFileTests.daily + "Обед;;Щи;;24\n;;Плов;;nan")
             let sent = try await cook.post(

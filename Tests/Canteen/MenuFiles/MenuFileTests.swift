@@ -143,7 +143,8 @@ import Testing
     }
 
     @Test("A day's menu for another date says so, and a second menu in its file is named") func dates() throws {
-        let (own, other) = (try #require(Day("2027-03-04")), try #require(Day("2027-03-05")))
+        let own = try #require(Day("2027-03-04"))
+        let other = try #require(Day("2027-03-05"))
         let menu = Self.daily + "Обед;;Щи;;9\n"
         let dated = try Self.read(SampleBook("Школа;№ 7;День;04.03.2027\n\(menu)Школа;№ 7;День;05.03.2027\n\(Self.daily)Обед;;Уха;;9"))
         #expect(Self.meals(dated) == ["lunch: Щи"] && Self.account(dated).contains("Rows from 4 on"))

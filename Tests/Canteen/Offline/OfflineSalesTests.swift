@@ -64,7 +64,8 @@ import Testing
         var dice = SeededGenerator(seed: seed)
         try await canteen.open()
         try await canteen.serve()
-        let (tills, list) = (try await register(3), try await prices())
+        let tills = try await register(3)
+        let list = try await prices()
         var sold: [Sold] = []
         for number in 1...30 {
             let items = dice.some(of: list.items, percent: 40)
@@ -104,7 +105,9 @@ import Testing
     @Test("BY-01: a sale that was tried as the network went is paid by a second attempt, once the first has ended")
     func tried() async throws {
         try await canteen.open()
-        let (tills, list, id) = (try await register(1), try await prices(), UUID.v7())
+        let tills = try await register(1)
+        let list = try await prices()
+        let id = UUID.v7()
         try await canteen.sell(id)
         let sold = Sold(
             id: id, till: tills[0], sequence: 1, child: canteen.masha, lines: [.init(item: canteen.tea, quantity: 1)], prices: list.id,
@@ -129,7 +132,8 @@ import Testing
     @Test("What was eaten is never given up, however long Ledger is away; a time that cannot be is brought within what can")
     func patient() async throws {
         try await canteen.open()
-        let (tills, list) = (try await register(1), try await prices())
+        let tills = try await register(1)
+        let list = try await prices()
         var ids: [UUID] = []
         for offset in [-400.0 * 86_400, 86_400.0 * 30] {
             let sold = Sold(

@@ -86,9 +86,8 @@ import Web
             try await canteen.sell(sale)
             try await canteen.accept(sale)
             let mother = try await counter.mother()
-            let (list, path) = (
-                "/canteen/children/\(canteen.masha.text)/purchases", "/canteen/children/\(canteen.masha.text)/purchases/\(sale.text)"
-            )
+            let list = "/canteen/children/\(canteen.masha.text)/purchases"
+            let path = "/canteen/children/\(canteen.masha.text)/purchases/\(sale.text)"
             #expect(try await mother.get(list).body.contains(path))
             let page = try await mother.get(path)
             PagesTests.isWhole(page)
@@ -136,7 +135,8 @@ import Web
     func ownPurchases() async throws {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (sold, refused) = (UUID.v7(), UUID.v7())
+            let sold = UUID.v7()
+            let refused = UUID.v7()
             try await canteen.sell(sold)
             try await canteen.accept(sold)
             try await canteen.sell(refused, of: [(canteen.bun, 9)])
@@ -176,7 +176,11 @@ import Web
                     amount: Money(kopecks: kopecks), kind: .personal, what: "Чай", day: day, postedAt: canteen.now,
                     account: canteen.account(version: 1)))
         }
-        let (right, late, dearer, waiting, unknown) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let right = UUID.v7()
+        let late = UUID.v7()
+        let dearer = UUID.v7()
+        let waiting = UUID.v7()
+        let unknown = UUID.v7()
         try await canteen.sell(right)
         try await canteen.accept(right)
         #expect(try await report().differences.isEmpty)

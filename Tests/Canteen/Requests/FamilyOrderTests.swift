@@ -21,7 +21,8 @@ import Web
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (tomorrow, orders) = (canteen.today + 1, "/canteen/children/\(canteen.masha.text)/orders")
+            let tomorrow = canteen.today + 1
+            let orders = "/canteen/children/\(canteen.masha.text)/orders"
             let mother = try await counter.mother()
             let page = try await mother.get("/canteen/meals?day=\(tomorrow)")
             PagesTests.isWhole(page)
@@ -49,8 +50,10 @@ import Web
     func takingBack() async throws {
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
-            let (canteen, mother) = (counter.canteen, try await counter.mother())
-            let (tomorrow, orders) = (canteen.today + 1, "/canteen/children/\(canteen.masha.text)/orders")
+            let canteen = counter.canteen
+            let mother = try await counter.mother()
+            let tomorrow = canteen.today + 1
+            let orders = "/canteen/children/\(canteen.masha.text)/orders"
             let meal = ["day": tomorrow.iso, "meal": "lunch"]
             func page(after path: String, _ form: [String: String]) async throws -> String {
                 let address = try #require(try await mother.post(path, meal.merging(form) { $1 }).location).split(separator: "#")
@@ -74,7 +77,8 @@ import Web
                 ("no", "all", "Отменено на все дни с "), ("yes", "day", "Заказано на "),
             ]
             for (wanted, until, words) in presses {
-                let (before, press) = (try await wishes(), ["wanted": wanted, "until": until])
+                let before = try await wishes()
+                let press = ["wanted": wanted, "until": until]
                 let done = try await page(after: orders, press)
                 #expect(done.contains("role=\"status\">\(words)") && undoing(on: done).count == 2)
                 for _ in 1...2 {
@@ -96,7 +100,8 @@ import Web
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (other, tomorrow) = (UUID.v7(), canteen.today + 1)
+            let other = UUID.v7()
+            let tomorrow = canteen.today + 1
             for child in [canteen.masha, canteen.timur] { try await canteen.order(tomorrow, of: child, by: .family, at: canteen.now) }
             let school = SchoolChanged(
                 schoolID: other, version: 1, name: "Школа № 8", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
@@ -114,7 +119,8 @@ import Web
                 try Directory.apply([Told(rights)], in: tx)
                 _ = try menu.run(in: tx, outbox: canteen.outbox)
             }
-            let (mother, child) = (try await counter.mother(), "/canteen/children/\(canteen.masha.text)")
+            let mother = try await counter.mother()
+            let child = "/canteen/children/\(canteen.masha.text)"
             struct Page: Decodable {
                 struct Table: Decodable { let meals: [Meal] }
                 struct Meal: Decodable {
@@ -187,7 +193,8 @@ import Web
                 try await answered
                 return sale
             }
-            let (first, last) = (try await sell(), try await sell())
+            let first = try await sell()
+            let last = try await sell()
             #expect(try await cashier.post("/canteen/till/sales/\(first.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
             #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": " "]).status == .unprocessableContent)
             let till = try await cashier.get("/canteen/till").body

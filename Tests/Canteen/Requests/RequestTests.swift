@@ -64,7 +64,8 @@ extension CanteenOfTests {
     @Test("A day can be ordered until its hour, on the day itself or on the weekday before")
     func deadlines() throws {
         let monday = try #require(Day("2026-11-23"))
-        let (nine, zone) = (try #require(TimeOfDay("9:00")), SchoolZone.moscow)
+        let nine = try #require(TimeOfDay("9:00"))
+        let zone = SchoolZone.moscow
         #expect(OrderRules.usual.deadline(for: monday, in: zone) == zone.date(monday, nine))
         #expect(OrderRules(closesAt: nine, isDayBefore: true).deadline(for: monday, in: zone) == zone.date(monday - 3, nine))
         #expect(OrderRules(closesAt: nine, isDayBefore: true).deadline(for: monday + 1, in: zone) == zone.date(monday, nine))
@@ -75,7 +76,8 @@ extension CanteenOfTests {
     func orders() async throws {
         try await canteen.open()
         try await canteen.serve()
-        let (today, morning) = (canteen.today, canteen.morning)
+        let today = canteen.today
+        let morning = canteen.morning
         func isOrdered(_ day: Day, _ meal: MealKind = .lunch) async throws -> Bool {
             try await canteen.places(day).first { $0.meal == meal }?.isOrdered ?? false
         }
@@ -174,7 +176,8 @@ extension CanteenOfTests {
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
-            let (home, tomorrow) = ("/canteen/classes/\(canteen.ownClass.text)", canteen.today + 1)
+            let home = "/canteen/classes/\(canteen.ownClass.text)"
+            let tomorrow = canteen.today + 1
             let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
             #expect(try await teacher.get("/canteen/class-meals?day=\(tomorrow)").location == "\(home)/meals?day=\(tomorrow)")
             let page = try await teacher.get("\(home)/meals?day=\(tomorrow)")

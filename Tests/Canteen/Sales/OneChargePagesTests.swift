@@ -63,7 +63,9 @@ import Testing
     func whoAte() async throws {
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
-            let (masha, late, buyer) = (canteen.masha, UUID.v7(), UUID.v7())
+            let masha = canteen.masha
+            let late = UUID.v7()
+            let buyer = UUID.v7()
             for (number, child) in [late, buyer].enumerated() { try await canteen.place(child, number: number) }
             for child in [masha, late, buyer] { try await canteen.order(canteen.today, of: child, at: canteen.morning) }
             let ledger = LedgerOfTests(canteen, [masha: Money(roubles: 100), buyer: Money(roubles: 100)])
@@ -174,7 +176,9 @@ import Testing
                 try WhenLedgerAnswers.remember([(account, 1)], in: $0)
             }
             let (cashier, till) = (try await counter.reader(canteen.cashier, sections: ["till"]), try await counter.till())
-            let (card, lunch, sale) = (CanteenOfTests.mashasCard, try await canteen.item(.lunch).text, UUID.v7())
+            let card = CanteenOfTests.mashasCard
+            let lunch = try await canteen.item(.lunch).text
+            let sale = UUID.v7()
             let page = try await cashier.get("/canteen/till?card=\(card)")
             PagesTests.isWhole(page)
             for text in ["Обед уже списан с классом в 12:47", "сегодня уже был", #"data-limit="0""#, #"name="second" value="""#] {
@@ -248,7 +252,8 @@ import Testing
     @Test("After a refund the day has one figure, and the accountant reads an account where the cashier reads a name")
     func dayReport() async throws {
         try await Counter.story(canteen) { counter in
-            let (sale, accountant) = (UUID.v7(), UUID.v7())
+            let sale = UUID.v7()
+            let accountant = UUID.v7()
             try await canteen.sell(sale)
             try await canteen.accept(sale)
             let refund = RefundPosted(

@@ -226,7 +226,8 @@ extension CanteenOfTests {
     @Test("A pupil who has moved stays on the earlier days of his old class, at its price")
     func classOfThatDay() async throws {
         _ = try await open()
-        let (today, tomorrow) = (canteen.today, canteen.now + 86_400)
+        let today = canteen.today
+        let tomorrow = canteen.now + 86_400
         try await canteen.place(canteen.masha, in: canteen.otherClass, number: 1, version: 2, at: tomorrow)
         func lunches(of schoolClass: UUID, on day: Day) async throws -> [Money] {
             try await canteen.database.read { [masha = canteen.masha] tx in

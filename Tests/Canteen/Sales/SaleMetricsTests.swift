@@ -16,7 +16,10 @@ import Testing
 
     @Test("a till's answers are counted: a refusal by rule apart from a Ledger that is late") func outcomes() async throws {
         try await canteen.open()
-        let (paid, poor, late, unanswered) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let paid = UUID.v7()
+        let poor = UUID.v7()
+        let late = UUID.v7()
+        let unanswered = UUID.v7()
         for id in [paid, poor, late] { try await canteen.sell(id) }
         try await canteen.accept(paid)
         try await canteen.decline(poor)
@@ -30,7 +33,8 @@ import Testing
 
     @Test("sales that wait for Ledger show with the age of the oldest") func pending() async throws {
         try await canteen.open()
-        let (old, fresh) = (UUID.v7(), UUID.v7())
+        let old = UUID.v7()
+        let fresh = UUID.v7()
         for id in [old, fresh] { try await canteen.sell(id) }
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 hour' where sale_id = \(old)")
         let work = MeasureSales(database: canteen.database, logger: Logger(label: "test"))

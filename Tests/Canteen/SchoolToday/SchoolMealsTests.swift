@@ -16,7 +16,8 @@ import Testing
     @Test("The head reads the kitchen's counts and the classes without a request, and no child's name") func counts() async throws {
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
-            let (canteen, person) = (counter.canteen, UUID.v7())
+            let canteen = counter.canteen
+            let person = UUID.v7()
             let role = RoleHeld(schoolID: canteen.school, role: .deputyHead, classID: nil)
             _ = try await canteen.database.transaction { tx in
                 try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [role], children: [], ended: false))], in: tx)
@@ -25,7 +26,8 @@ import Testing
             let empty = Told(ClassChanged(classID: .v7(), schoolID: canteen.school, version: 1, grade: 7, letter: "Г"))
             try await canteen.database.transaction { try Directory.apply([empty], in: $0) }
             try await canteen.order(canteen.today, at: canteen.morning)
-            let (head, cook) = (try await counter.reader(person), try await counter.reader(canteen.cook, sections: ["menu"]))
+            let head = try await counter.reader(person)
+            let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let address = "/canteen/schools/\(canteen.school.text)/today"
             let line = try await head.get(address + "/line").body
             #expect(line.contains(">1 <small>обед заказан") && line.contains("Нет заявки от 7\u{a0}«А».") && !line.contains("<html"))

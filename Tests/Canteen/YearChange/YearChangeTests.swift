@@ -28,7 +28,9 @@ private struct ChangingCanteen: Sendable {
     /// Lunch is free up to grade 4, and every class has ordered it for good.
     func open(rations: [Int: ServedRation], own: [Int: String]) async throws {
         try await canteen.open()
-        let (school, teacher, may) = (canteen.school, canteen.classTeacher, canteen.now - 100 * 86_400)
+        let school = canteen.school
+        let teacher = canteen.classTeacher
+        let may = canteen.now - 100 * 86_400
         try await canteen.database.transaction { tx in
             try Directory.apply(
                 classes.enumerated().map { Told(ClassChanged(classID: $1, schoolID: school, version: 1, grade: $0 + 1, letter: "В")) },
@@ -133,7 +135,8 @@ private struct ChangingCanteen: Sendable {
     func inAnyOrder(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let names = ["ОВЗ", "ОВЗ, 1-4 классы", "1-4 классы", "Кадеты"]
-        var (rations, own): ([Int: ServedRation], [Int: String]) = ([:], [:])
+        var rations: [Int: ServedRation] = [:]
+        var own: [Int: String] = [:]
         for grade in 1...7 {
             if dice.chance(70) { rations[grade] = ServedRation(ration: names[dice.below(4)], shift: dice.chance(50) ? "2" : "") }
             if dice.chance(60) { own[grade] = names[dice.below(4)] }
@@ -164,7 +167,8 @@ private struct ChangingCanteen: Sendable {
         try await open()
         try await year.turn(1)
         try await year.canteen.database.transaction { [year] tx in
-            let (school, teacher) = (year.canteen.school, year.canteen.classTeacher)
+            let school = year.canteen.school
+            let teacher = year.canteen.classTeacher
             try ChooseRations(
                 schoolClass: year.classes[2], school: school, ofClass: ServedRation(ration: "Кадеты", shift: ""), ofChildren: [:],
                 by: teacher
@@ -188,7 +192,9 @@ private struct ChangingCanteen: Sendable {
         try await open()
         try await year.turn(1)
         try await Counter.story(year.canteen) { counter in
-            let (canteen, head, teacher) = (counter.canteen, UUID.v7(), UUID.v7())
+            let canteen = counter.canteen
+            let head = UUID.v7()
+            let teacher = UUID.v7()
             let rights = [(head, Role.director, nil), (teacher, .classTeacher, year.classes[4])].map {
                 (person: UUID, role: Role, own: UUID?) in
                 Told(
@@ -196,9 +202,9 @@ private struct ChangingCanteen: Sendable {
                         personID: person, version: 1, roles: [RoleHeld(schoolID: canteen.school, role: role, classID: own)], children: []))
             }
             try await canteen.database.transaction { try Directory.apply(rights, in: $0) }
-            let (cook, director, path) = (
-                try await counter.reader(canteen.cook), try await counter.reader(head), "/canteen/schools/\(canteen.school.text)"
-            )
+            let cook = try await counter.reader(canteen.cook)
+            let director = try await counter.reader(head)
+            let path = "/canteen/schools/\(canteen.school.text)"
             #expect(try await cook.get("/canteen/kitchen/portions").body.contains(path + "/year-change"))
             let review = try await cook.get(path + "/year-change")
             PagesTests.isWhole(review)
@@ -211,7 +217,8 @@ private struct ChangingCanteen: Sendable {
             #expect(try await cook.post(path + "/year-change").status == .seeOther)
             #expect(try await !cook.get("/canteen/kitchen/portions").body.contains(path + "/year-change"))
 
-            let (own, reader) = (year.classes[4].text, try await counter.reader(teacher))
+            let own = year.classes[4].text
+            let reader = try await counter.reader(teacher)
             let sheet = path + "/meal-sheet?class=\(own)&month="
             for past in [
                 "/canteen/classes/\(own)/meals?day=\(year.day - 1)", "/canteen/classes/\(own)/eaten?day=\(year.day - 1)", sheet + "2026-10",

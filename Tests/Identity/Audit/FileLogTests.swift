@@ -18,7 +18,9 @@ import Testing
             _ = try await Story(school: school).signIn(head, "glavnaya")
             _ = try await office.browser.bytes("\(office.path)/alphabetical-book.xlsx")
             _ = try await head.bytes("/identity/classes/\(try await school.classID("7Б").text)/list.xlsx")
-            let (child, clerk, document) = (try await school.id("P1"), try await school.id("S3"), UUID.v7())
+            let child = try await school.id("P1")
+            let clerk = try await school.id("S3")
+            let document = UUID.v7()
             // Out of order, each twice; the fourth is only republished.
             for version: Int64 in [3, 1, 2, 4] {
                 let edit = EntitlementEdit(editID: .v7(), by: clerk, at: school.now + Double(version), takesAway: version == 3)
@@ -50,7 +52,9 @@ import Testing
     @Test("A municipality's register stands in its schools' logs; a former school's paper not in the pupil's present one")
     func whoseLog() async throws {
         try await school.office { office in
-            let (town, former, child) = (UUID.v7(), UUID.v7(), try await school.id("P1"))
+            let town = UUID.v7()
+            let former = UUID.v7()
+            let child = try await school.id("P1")
             try await school.database.transaction { tx in
                 try tx.execute("insert into school (id, code, name, is_municipality) values (\(town), 'town', 'Город', true)")
                 try tx.execute("update school set municipality_id = \(town) where id = \(office.id)")

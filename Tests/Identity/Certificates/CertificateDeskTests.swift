@@ -20,11 +20,11 @@ import Testing
     @Test("CE-3: a request is activated after a check of the documents, and the page says what Ledger has answered")
     func activation() async throws {
         try await story { keeper, registers, client in
-            let (anna, page) = (try await school.id("P1"), try await registers.page("P1"))
+            let anna = try await school.id("P1")
+            let page = try await registers.page("P1")
             let mother = try await registers.signIn(client, "olga")
-            let (form, given) = (
-                "/identity/children/\(anna.text)/certificate/particulars", ["child-document": "IV-МЮ 654321", "passport": "4510 123456"]
-            )
+            let form = "/identity/children/\(anna.text)/certificate/particulars"
+            let given = ["child-document": "IV-МЮ 654321", "passport": "4510 123456"]
             _ = try await mother.post(form, given)
             let unseen = try await keeper.get(page)
             #expect(unseen.status == .ok && !unseen.body.contains("654321"), "it was saved where nothing said that he sees it")
@@ -92,10 +92,13 @@ import Testing
             for text in ["АБ-17: внесён сотрудником", "1111111111: введён семьёй, напечатан в выписке", "2222222222 есть и у другого"] {
                 #expect(desk.contains(text), "\(text)")
             }
-            let (requests, disputes) = (desk.firstRange(of: "Запросы семей: 1"), desk.firstRange(of: "Расхождения в номерах: 2"))
+            let requests = desk.firstRange(of: "Запросы семей: 1")
+            let disputes = desk.firstRange(of: "Расхождения в номерах: 2")
             #expect(try #require(requests).lowerBound < #require(disputes).lowerBound)
 
-            let (anna, pyotr, semyon) = (try await registers.page("P1"), try await registers.page("P2"), try await registers.page("P3"))
+            let anna = try await registers.page("P1")
+            let pyotr = try await registers.page("P2")
+            let semyon = try await registers.page("P3")
             #expect(try await keeper.get(anna).body.contains("<option value=\"АБ-17\" selected>"))
             #expect(try await keeper.get(pyotr).body.contains("Выдать новый номер"))
             #expect(try await keeper.post(semyon + "/decline", ["reason": " "]).body.contains("reason-wrong"))
@@ -173,7 +176,9 @@ import Testing
     @Test("BY-10: a keeper's look at a child is logged with the role that he holds at the municipality")
     func look() async throws {
         try await story { _, _, _ in
-            let (anna, keeper, now) = (try await school.id("P1"), try await school.id("S5"), Date())
+            let anna = try await school.id("P1")
+            let keeper = try await school.id("S5")
+            let now = Date()
             let look = ChildLook(
                 viewerID: keeper, childID: anna, permission: "keepCertificates", asGuardian: false, firstAt: now, lastAt: now, times: 1)
             try await school.database.transaction {

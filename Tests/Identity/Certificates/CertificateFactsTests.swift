@@ -25,7 +25,8 @@ import Testing
         try await school.story { mother, story in
             try await school.give("G1", login: "olga")
             _ = try await story.signIn(mother, "olga")
-            let (olga, anna) = (try await school.id("G1"), try await school.id("P1"))
+            let olga = try await school.id("G1")
+            let anna = try await school.id("P1")
             let path = "/identity/children/\(anna.text)/certificate"
             _ = try await mother.post(path + "/particulars", ["address": "Набережная, 7"])
             let long = try await mother.post(path + "/particulars", ["back": "yes", "passport": String(repeating: "1", count: 301)])
@@ -63,9 +64,15 @@ import Testing
     @Test("ID-39: particulars end with the grant, a merging and an erasure, and come back with the grant")
     func ends() async throws {
         try await school.open()
-        let (olga, misha, irina) = (try await school.id("G1"), try await school.id("G2"), try await school.id("G3"))
-        let (anna, pyotr, semyon) = (try await school.id("P1"), try await school.id("P2"), try await school.id("P3"))
-        let (curator, outbox, now) = (try await school.id("S1"), school.outbox, school.now)
+        let olga = try await school.id("G1")
+        let misha = try await school.id("G2")
+        let irina = try await school.id("G3")
+        let anna = try await school.id("P1")
+        let pyotr = try await school.id("P2")
+        let semyon = try await school.id("P3")
+        let curator = try await school.id("S1")
+        let outbox = school.outbox
+        let now = school.now
         for (guardian, child) in [(olga, anna), (olga, pyotr), (misha, anna), (irina, semyon)] { try await save(guardian, child) }
         #expect(try await school.take(ParticularsChanged.self).count == 4)
         func expectOne(_ guardian: UUID, _ child: UUID, version: Int64, ended: Bool) async throws {
@@ -105,7 +112,8 @@ import Testing
     @Test("CE-2, ID-39: numbers and particulars that were stored before are published once, in portions")
     func stored() async throws {
         try await school.open()
-        let (misha, anna) = (try await school.id("G2"), try await school.id("P1"))
+        let misha = try await school.id("G2")
+        let anna = try await school.id("P1")
         try await school.database.transaction { tx in
             try tx.execute("insert into certificate (child_id, number, issued_at) select person_id, account_number, now() from pupil")
             try tx.execute(
@@ -128,7 +136,8 @@ import Testing
     @Test("CE-2: Ledger is told the last day once where it has none, and again when the birth date is corrected")
     func lastDay() async throws {
         try await school.open()
-        let (anna, outbox) = (try await school.id("P1"), school.outbox)
+        let anna = try await school.id("P1")
+        let outbox = school.outbox
         try await school.hearCertificate(of: "P2", request: "2222222222", knowsLastDay: false)
         for version in [Int64(1), 1, 2] {
             try await school.hearCertificate(of: "P1", version: version, number: "0123456789", state: .active, knowsLastDay: false)

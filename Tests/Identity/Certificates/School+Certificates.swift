@@ -42,7 +42,8 @@ struct Registers: Sendable {
         for (number, login) in [("S5", "keeper"), ("S6", "member"), ("S7", "pedagogue"), ("G1", "olga")] {
             try await school.give(number, login: login)
         }
-        let (town, keeper) = (UUID.v7(), try await school.id("S5"))
+        let town = UUID.v7()
+        let keeper = try await school.id("S5")
         return try await school.database.transaction { tx in
             let ids = try tx.rows("select id from school order by code", as: UUID.self)
             try tx.execute("insert into school (id, code, name, is_municipality) values (\(town), 'town', 'Город Приморск', true)")

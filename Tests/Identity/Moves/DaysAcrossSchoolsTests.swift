@@ -54,7 +54,9 @@ import Testing
             let leaving = try await line(.leaving)
             #expect(try await former.get(leaving).body.contains("name=\"effective\""))
             #expect(try await begin(on: -1, next).body.contains("ещё числился в прежней школе"))
-            var (dice, left, came) = (SeededGenerator(seed: seed), 0, 0)
+            var dice = SeededGenerator(seed: seed)
+            var left = 0
+            var came = 0
             for _ in 1...14 {
                 let day = -dice.below(8)
                 if dice.chance(50) {
@@ -95,7 +97,8 @@ import Testing
         let leaving = try await DismissPupil(personID: school.id("P3"), by: school.id("S1"), now: Date())
         try await school.database.transaction { try leaving.run(in: $0, school.outbox) }
         try await school.withPages { client in
-            let (mother, transfer) = (try await school.signedIn("G3", at: client), "/identity/children/\(leaving.personID.text)/transfer")
+            let mother = try await school.signedIn("G3", at: client)
+            let transfer = "/identity/children/\(leaving.personID.text)/transfer"
             let profile = try await mother.get("/identity/profile").body
             #expect(profile.contains(transfer) && profile.contains("больше там не учится") && !profile.contains("Детей пока нет"))
             #expect(try await mother.get(transfer).body.contains("больше там не учится"))

@@ -23,7 +23,8 @@ import Testing
     }
 
     private func place(_ codes: [String], in municipality: String?) async throws {
-        let (command, outbox) = (PlaceSchools(schools: codes, municipality: municipality, now: Date()), school.outbox)
+        let command = PlaceSchools(schools: codes, municipality: municipality, now: Date())
+        let outbox = school.outbox
         try await school.database.transaction { try command.run(in: $0, outbox) }
     }
 
@@ -72,7 +73,8 @@ import Testing
     @Test("CE-1: founding again corrects the zone only where one is given, and never takes another municipality's code")
     func foundingAgain() async throws {
         let (town, _) = try await found()
-        let (east, outbox) = (try #require(SchoolZone("Asia/Kamchatka")), school.outbox)
+        let east = try #require(SchoolZone("Asia/Kamchatka"))
+        let outbox = school.outbox
         func again(_ name: String, head: String, correctsZone: Bool) async throws -> String {
             let found = FoundSchool(
                 code: "river", name: name, zone: east, curator: PersonName(surname: head, given: "Нина"), gender: .female, now: Date(),
@@ -179,7 +181,8 @@ import Testing
         ]
         try await school.open()
         try await school.open(more)
-        let (head, founder) = (try await found().head, try await found("new", asSchool: true).head)
+        let head = try await found().head
+        let founder = try await found("new", asSchool: true).head
         func seen(_ id: UUID) async throws -> (certificates: [String], start: String) {
             let person = try await value { try SignedInPerson.read(id, in: $0) }
             return (StaffSections.of(person).filter { $0.hasPrefix("certificate") }, StaffSections.start(of: person, at: []))

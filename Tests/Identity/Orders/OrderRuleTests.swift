@@ -17,7 +17,8 @@ import Testing
         let first = PupilPlace(
             personID: .v7(), schoolID: school, classID: classes.first, since: seed % 2 == 0 ? start : nil, hasLeft: false)
         var history = PupilHistory(place: first)
-        var (day, places): (Day, [PupilPlace]) = (start, [])
+        var day: Day = start
+        var places: [PupilPlace] = []
         for _ in 0..<12 {
             // Often on the same day, where stays vanish and join.
             day = day + Int.random(in: 0...2, using: &random)
@@ -53,7 +54,8 @@ import Testing
             history.lines.append(line)
             history.carryOut(line.id, open: Set(classes))
         }
-        let (place, earlier) = (history.place, history.lines[0])
+        let place = history.place
+        let earlier = history.lines[0]
         #expect(history.cancel([earlier.id], keepingPlace: false, open: Set(classes)) == [earlier])
         #expect(history.place == place)
         #expect(history.lines.map(\.state) == [.cancelled, .done, .done] && history.lines[1].orderID == nil)

@@ -25,7 +25,8 @@ import Testing
         async throws
     {
         try await school.office { office in
-            let (browser, before) = (office.browser, try await place("P1"))
+            let browser = office.browser
+            let before = try await place("P1")
             let leaves = ["order": "№ 114-у", "reason": "familysWish", "elsewhere": "Тверь, <школа> № 12"]
             #expect(try await office.order(.leaving, "P1", on: -3, ["order": "114-у"]).body.contains("id=\"reason-wrong\""))
             let expelled = try await office.order(.leaving, "P2", ["reason": "expulsion"]).body
@@ -96,7 +97,8 @@ import Testing
 
     @Test("MV-3: lists and pages leave lines that wait, follow a corrected date and are numbered together") func waiting() async throws {
         try await school.office { office in
-            let (browser, today) = (office.browser, office.today)
+            let browser = office.browser
+            let today = office.today
             #expect(try await office.told().isEmpty, "a first list leaves no line")
             try await school.database.execute("update pupil set added_on = added_on - 1")
             let list = """
@@ -152,7 +154,8 @@ import Testing
             let (ours, theirs) = try (#require(told.first { $0.schoolID == office.id }), #require(told.first { $0.schoolID != office.id }))
             #expect(told.count == 2 && ours.kind == .leaving && ours.elsewhere == "Гимназия на горе" && ours.toClassID == nil)
             #expect(theirs.kind == .enrolment && theirs.fromClassID == nil && theirs.fileNumber == "В-1" && ours.fileNumber == "В-2")
-            let (browser, foreign) = (office.browser, "\(office.path)/order-lines/\(theirs.lineID.text)")
+            let browser = office.browser
+            let foreign = "\(office.path)/order-lines/\(theirs.lineID.text)"
             #expect(try await browser.get(foreign).status == .notFound)
             #expect(try await browser.post(foreign + "/cancellation", ["keep": ""]).status == .notFound)
             _ = try await browser.post(

@@ -42,7 +42,8 @@ struct Office: Sendable {
     }
 
     func file(_ number: String) async throws -> String? {
-        let (pupil, id) = (try await school.id(number), id)
+        let pupil = try await school.id(number)
+        let id = id
         return try await school.database.read { try BookEntry.all(of: id, where: "b.person_id = \(pupil)", in: $0) }.first?.file.description
     }
 }

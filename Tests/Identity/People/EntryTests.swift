@@ -158,9 +158,8 @@ import Testing
         #expect(try await school.rights("G3")?.children.map(\.childID) == [id])
         #expect(try await school.open().pupils == .init(unchanged: 3))
         #expect(try await pupil(id).place.ended)
-        let (outbox, back) = (
-            school.outbox, TakePupilBack(personID: id, schoolID: try await schoolID(), by: try await school.id("S1"), now: school.now)
-        )
+        let outbox = school.outbox
+        let back = TakePupilBack(personID: id, schoolID: try await schoolID(), by: try await school.id("S1"), now: school.now)
         try await school.database.transaction { try back.run(in: $0, outbox) }
         #expect(try await pupil(id).place.ended == false)
         try await dismiss("P3")
@@ -174,7 +173,10 @@ import Testing
     @Test("A class is opened once and closed when nobody is in it")
     func classes() async throws {
         try await school.open()
-        let (id, by, now, outbox) = (try await schoolID(), try await school.id("S1"), school.now, school.outbox)
+        let id = try await schoolID()
+        let by = try await school.id("S1")
+        let now = school.now
+        let outbox = school.outbox
         func open(_ name: String) async throws {
             let command = EnterClass(schoolID: id, name: try #require(ClassName(name)), by: by, now: now)
             try await school.database.transaction { try command.run(in: $0, outbox) }

@@ -36,7 +36,8 @@ import Testing
 
     @Test("Entering, moving and leaving take a date, which can be corrected and cannot be impossible") func dates() async throws {
         try await story { [today] browser, place in
-            let (seventh, third) = (try await school.classID("7Б").text, try await school.classID("3А").text)
+            let seventh = try await school.classID("7Б").text
+            let third = try await school.classID("3А").text
             let pupil = ["surname": "Лосев Фёдор Ильич", "birth": "03.02.2013", "number": "P9"]
             func send(_ path: String, _ home: String, since: Int?) async throws -> Browser.Seen {
                 try await browser.post(path, pupil.merging(["class": home, "since": since.map { (today + $0).iso } ?? ""]) { $1 })
@@ -106,7 +107,8 @@ import Testing
             let sheets = try await browser.post(invitations, ["only": semyon.text]).body
             #expect(sheets.contains("Ёлкин Павел") && !sheets.contains("Ветрова"))
 
-            let (added, listed) = (try await school.id("G9"), try await school.id("G3"))
+            let added = try await school.id("G9")
+            let listed = try await school.id("G3")
             #expect(try await browser.post("\(parents)/\(listed.text)/end").status == .notFound)
             #expect(try await browser.post("\(parents)/\(added.text)/end").status == .seeOther)
             #expect(try await school.rights("G9")?.children.isEmpty == true)
@@ -122,7 +124,8 @@ import Testing
             let father = ["surname": "Ветров", "given": "Михаил", "gender": "male"]
             let question = try await browser.post(parents, father)
             #expect(question.status == .unprocessableContent && question.body.contains("Ветрова Анна"))
-            let (known, other) = (try await school.id("G2").text, try await school.id("G3").text)
+            let known = try await school.id("G2").text
+            let other = try await school.id("G3").text
             #expect(try await browser.post(parents, father.merging(["namesake": other]) { $1 }).status == .unprocessableContent)
             #expect(try await browser.post(parents, father.merging(["namesake": known]) { $1 }).status == .seeOther)
             #expect(try await school.rights("G2")?.children.count == 2)

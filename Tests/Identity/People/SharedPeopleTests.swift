@@ -15,10 +15,12 @@ import Testing
     func appointed() async throws {
         try await TwoSchools(school: school).open()
         for (number, login) in [("G1", "olga"), ("X1", "gornaya"), ("S1", "savina")] { try await school.give(number, login: login) }
-        let (olga, curator) = (try await school.id("G1"), try await school.id("X1"))
+        let olga = try await school.id("G1")
+        let curator = try await school.id("X1")
         let other = try #require(try await school.database.rows("select id from school where code = 'other'", as: UUID.self).first)
         try await school.withPages { [school] client in
-            let (there, here) = (Browser(client), Browser(client))
+            let there = Browser(client)
+            let here = Browser(client)
             _ = try await there.post("/identity/sign-in", ["login": "gornaya", "password": "gz7mtk4q"])
             _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             #expect(
@@ -30,7 +32,8 @@ import Testing
                 #expect(page.body.contains("Ольга") && !page.body.contains("Анна"), "\(path)")
                 #expect(try await here.get(path).body.contains("Анна"), "\(path)")
             }
-            let (own, others) = (try await there.get(person + "/roles").body, try await here.get(person + "/roles").body)
+            let own = try await there.get(person + "/roles").body
+            let others = try await here.get(person + "/roles").body
             #expect(own.contains("<h2>Гимназия на горе</h2>") && !own.contains("роль и в другой школе"))
             #expect(others.contains("роль и в другой школе") && !others.contains("Гимназия на горе") && !others.contains("session-row"))
             for path in [person, "/identity/people?q=olga"] {
@@ -71,7 +74,8 @@ import Testing
         }
         let (own, other) = (try #require(ids.first { $0.key != "other" }?.value), try #require(ids["other"]))
         try await school.withPages { [school] client in
-            let (there, here) = (Browser(client), Browser(client))
+            let there = Browser(client)
+            let here = Browser(client)
             _ = try await there.post("/identity/sign-in", ["login": "gornaya", "password": "gz7mtk4q"])
             _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             _ = try await there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"])

@@ -39,7 +39,8 @@ import Testing
                     seen.status == .ok && !["Зуева", "Набережная", id].contains { seen.body.lowercased().contains($0.lowercased()) },
                     "\(page)")
             }
-            let (data, name) = ("/identity/people/\(id)/data", ["surname": "Иная", "given": "Вера", "gender": "female"])
+            let data = "/identity/people/\(id)/data"
+            let name = ["surname": "Иная", "given": "Вера", "gender": "female"]
             #expect(try await curator.post(data, name).status == .notFound)
             let acceptance = "/identity/profile/role-offers/\(try await offer())/acceptance"
             #expect(try await curator.post(acceptance).status == .notFound)
@@ -60,7 +61,8 @@ import Testing
     @Test("SC-06: an offer gives nothing once it is declined, withdrawn, too old, or its maker has lost his post")
     func over() async throws {
         try await story { curator, path, vera in
-            let (id, form) = (try await school.id("S3"), ["number": "S3", "role": "nurse"])
+            let id = try await school.id("S3")
+            let form = ["number": "S3", "role": "nurse"]
             for (browser, place, act) in [(vera, "/identity/profile", "refusal"), (curator, path, "end")] {
                 _ = try await curator.post(path + "/appointment", form)
                 let offer = try await offer()
@@ -78,7 +80,8 @@ import Testing
     @Test("SC-06: former staff who work elsewhere now get an offer too, from their page, and nothing from a list")
     func formerStaff() async throws {
         try await story { curator, path, _ in
-            let (id, place) = (try await school.id("X2"), try await school.place(coded: "other"))
+            let id = try await school.id("X2")
+            let place = try await school.place(coded: "other")
             try await school.database.execute("update role_held set ended = true where person_id = \(id)")
             try await school.store(.deputyHead, of: "X2", at: "demo")
             let page = "/identity/people/\(id.text)/roles"

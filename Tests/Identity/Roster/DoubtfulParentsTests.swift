@@ -51,7 +51,8 @@ import Testing
         try await school.office { office in
             var dice = SeededGenerator(seed: seed)
             let surnames = Self.surnames.shuffled(using: &dice)
-            let (first, second) = (surnames.prefix(1 + dice.below(5)), surnames.suffix(1 + dice.below(5)))
+            let first = surnames.prefix(1 + dice.below(5))
+            let second = surnames.suffix(1 + dice.below(5))
             let isCounting = seed.isMultiple(of: 2)
             try await load(pupils(first), office)
             let known = dice.chance(50) ? first : []

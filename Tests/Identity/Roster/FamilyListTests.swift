@@ -19,7 +19,8 @@ import Testing
     private func said(_ roster: Roster) -> String { roster.tables.flatMap(\.account.lines).joined(separator: "\n") }
 
     @Test("A note about a row of a further sheet names sheet and row") func sheets() throws {
-        let (header, child) = ("ФИО;Дата рождения;ФИО матери", "Лосев Ян Ильич;01.02.2013;Лосева Инна Марковна")
+        let header = "ФИО;Дата рождения;ФИО матери"
+        let child = "Лосев Ян Ильич;01.02.2013;Лосева Инна Марковна"
         let book = SampleBook([
             .init("7А", "\(header)\nЗуев Лев Ильич;03.02.2013;Зуева Вера Львовна"), .init("7Б", "\(header)\n\(child)\n\(child)"),
         ])

@@ -103,7 +103,8 @@ import Testing
     }
 
     @Test("The operator moves a pupil whose number, name and birthday agree, and is told so") func move() async throws {
-        let (anna, olga) = (try await school.id("P1"), try await school.id("G1"))
+        let anna = try await school.id("P1")
+        let olga = try await school.id("G1")
         let report = try await bring([
             Self.pupils + "other,7А,P1,Ветрова,Анна,Михайловна,f,2013-03-07\nother,7А,P3,Ёлкин,Семён,,m,2013-06-16\n",
             Self.parents + "P1,G1,Ветрова,Ольга,Игоревна,f\n", Self.staff + "other,S2,Орлов,Глеб,Ильич,m,subjectTeacher\n",
@@ -116,7 +117,9 @@ import Testing
 
     @Test("A family that moves takes nobody's numbers, and gets the new school's from its lists", arguments: [true, false])
     func transferred(numbersAreTaken: Bool) async throws {
-        let (anna, olga, other) = (try await school.id("P1"), try await school.id("G1"), try await id(of: "other"))
+        let anna = try await school.id("P1")
+        let olga = try await school.id("G1")
+        let other = try await id(of: "other")
         if numbersAreTaken { try await bring(Self.alike, page: "other") }
         try await transfer(anna, askedBy: olga)
         #expect(try await bring(Self.alike, page: "other").badLines == [])
@@ -190,7 +193,8 @@ import Testing
 
     @Test("A present mother's number brings her no new child under another surname, unless her own child stands beside it")
     func presentMother() async throws {
-        let (mother, line) = (try await school.id("G3"), "P2,G3,Носова,Ирина,,f\n")
+        let mother = try await school.id("G3")
+        let line = "P2,G3,Носова,Ирина,,f\n"
         let refused = try await bring([Self.parents + line], page: "demo")
         #expect(refused.badLines.map(\.why.values) == [["G3", "Ёлкина Ирина"]])
         #expect(try await children(of: mother) == ["Семён"])

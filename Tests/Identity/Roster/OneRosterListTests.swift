@@ -71,7 +71,8 @@ import Testing
         try await TwoSchools(school: school).open()
         try await school.give("S1", login: "savina")
         let id = try #require(try await school.database.rows("select id from school where code <> 'other'", as: UUID.self).first)
-        let (lists, zip) = ("/identity/schools/\(id.text)/lists", try await Self.zip())
+        let lists = "/identity/schools/\(id.text)/lists"
+        let zip = try await Self.zip()
         try await school.withPages { client in
             let curator = Browser(client)
             _ = try await curator.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])

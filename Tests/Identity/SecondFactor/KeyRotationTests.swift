@@ -13,7 +13,10 @@ import Testing
     private func setUp() async throws -> (authenticator: TimeCode, printed: [RecoveryCode]) {
         try await school.open()
         try await school.give("G1", login: "olga")
-        let (id, now, letters, box) = (try await school.id("G1"), school.now, school.letters, SecretBox(key: "first"))
+        let id = try await school.id("G1")
+        let now = school.now
+        let letters = school.letters
+        let box = SecretBox(key: "first")
         return try await school.database.transaction { transaction in
             let set = SetUpSecondFactor(personID: id, now: now)
             guard let code = try set.begin(box, in: transaction),
@@ -36,7 +39,8 @@ import Testing
     }
 
     private func renew(_ box: SecretBox) async throws -> [RecoveryCode] {
-        let (id, now) = (try await school.id("G1"), school.now)
+        let id = try await school.id("G1")
+        let now = school.now
         return try await school.database.transaction { try RecoveryCodes.make(for: id, box, now: now, in: $0) }
     }
 
@@ -62,7 +66,8 @@ import Testing
     @Test("codes that are printed in the middle of a rotation or after it work, and end the earlier ones")
     func renewedCodes() async throws {
         _ = try await setUp()
-        let (both, new) = (SecretBox(key: "second", previousKey: "first"), SecretBox(key: "second"))
+        let both = SecretBox(key: "second", previousKey: "first")
+        let new = SecretBox(key: "second")
         let during = try await renew(both)
         _ = try await ResealSecrets(box: both).run(school.database)
         #expect(try await signsIn(during[0].text, new, minute: 1))

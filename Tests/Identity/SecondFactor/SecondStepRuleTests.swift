@@ -28,7 +28,8 @@ import Testing
     private func director(at browser: Browser, _ story: Story) async throws -> TimeCode {
         try await appoint(.director)
         try await school.database.execute("update school set second_factor = true")
-        let (led, id) = (try await story.signIn(browser, "vera"), try await school.id("S3"))
+        let led = try await story.signIn(browser, "vera")
+        let id = try await school.id("S3")
         let box = SecretBox(try await IdentityService.parts(database: school.database).configuration)
         let code = try #require(
             try await school.database.transaction { try SetUpSecondFactor(personID: id, now: Date()).waiting(box, in: $0) })

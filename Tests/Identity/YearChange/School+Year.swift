@@ -67,7 +67,8 @@ struct TurningSchool: Sendable {
     var editor: EditYearPlan { EditYearPlan(school: id, by: curator, today: june, now: noon(june)) }
 
     func decide(_ decision: YearDecision, _ reason: LeavingReason? = nil, in name: String, _ places: ClosedRange<Int>) async throws {
-        let (pupils, classID) = (try await people(places.map { "\(name)-\($0)" }), try await school.classID(name))
+        let pupils = try await people(places.map { "\(name)-\($0)" })
+        let classID = try await school.classID(name)
         try await database.transaction {
             try editor.decide(YearPlan.Choice(decision: decision, reason: reason), about: pupils, of: classID, in: $0, school.outbox)
         }
@@ -80,7 +81,8 @@ struct TurningSchool: Sendable {
         for (name, count) in classes {
             let className = try #require(ClassName(name))
             for place in 0..<count {
-                let (row, born) = (roster.pupils.count + 1, day(1, 1) - 3000 - roster.pupils.count)
+                let row = roster.pupils.count + 1
+                let born = day(1, 1) - 3000 - roster.pupils.count
                 let child = RosterPerson(number: "N\(name)-\(place + 1)", name: PersonName(surname: "Зуева", given: "Ада"), gender: .female)
                 roster.pupils.append(
                     .init(content: PupilLine(school: "", className: className, person: child, birthDate: born), file: "", number: row))

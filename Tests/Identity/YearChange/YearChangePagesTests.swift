@@ -37,11 +37,13 @@ import Testing
                 let refused = try await browser.post("\(place)/classes", ["to-\(seventh)": wrong])
                 #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"to-\(seventh)-wrong\""), "\(wrong)")
             }
-            let (teacher, stranger) = (try await school.id("S2").text, try await school.id("G1").text)
+            let teacher = try await school.id("S2").text
+            let stranger = try await school.id("G1").text
             #expect(try await browser.post("\(place)/classes", ["teacher-4А": stranger]).status == .unprocessableContent)
             #expect(try await browser.post("\(place)/classes", ["to-\(seventh)": "8 в", "teacher-4А": teacher]).status == .seeOther)
 
-            let (decisions, anna) = ("/identity/classes/\(seventh)/year-change", try await school.id("P1").text)
+            let decisions = "/identity/classes/\(seventh)/year-change"
+            let anna = try await school.id("P1").text
             let reasonless = try await browser.post(decisions, ["pupil": anna, "decision": "leaves", "elsewhere": "Тверь"])
             #expect(reasonless.body.contains("id=\"reason-wrong\"") && reasonless.body.contains("value=\"\(anna)\" checked"))
             let ofOtherClass = ["pupil": try await school.id("P2").text, "decision": "repeats"]

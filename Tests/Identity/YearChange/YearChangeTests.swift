@@ -82,7 +82,8 @@ import Testing
             }
         }
         try await turning.expect(["1А": Int.random(in: 1...3, using: &random), "6В": 1])
-        let (plan, untouched) = (try await turning.plan(), try await turning.everything())
+        let plan = try await turning.plan()
+        let untouched = try await turning.everything()
         var expected: [UUID: ClassName] = [:]
         for move in plan.moves {
             expected[move.pupil.id] = move.to
@@ -119,7 +120,9 @@ import Testing
         try await turning.hear()
         try await turning.expect(["1А": 2])
         try await turning.confirm(on: turning.june)
-        let (seventh, other, eighth) = (try await school.classID("7Б"), try await school.classID("7В"), try await school.classID("8Б"))
+        let seventh = try await school.classID("7Б")
+        let other = try await school.classID("7В")
+        let eighth = try await school.classID("8Б")
         let july = turning.day(7, 10)
         func line(_ number: String, _ kind: OrderKind, to: UUID?, on day: Day) async throws -> OrderLine {
             OrderLine(
@@ -168,9 +171,8 @@ import Testing
     @Test("BY-10: lists of newcomers that count from 1 again overwrite no child, and give none to a present mother")
     func numberedAnew() async throws {
         let turning = try await TurningSchool(school, classes: ["7Б": 1])
-        let (pupils, parents) = (
-            "class,pupil_number,surname,given_name,gender,birth_date\n", "pupil_number,guardian_number,surname,given_name,gender\n"
-        )
+        let pupils = "class,pupil_number,surname,given_name,gender,birth_date\n"
+        let parents = "pupil_number,guardian_number,surname,given_name,gender\n"
         try await school.open([("guardians.csv", parents + "7Б-1,G1,Лосева,Инна,f\n")])
         try await turning.hear()
         var refused: [Int] = []

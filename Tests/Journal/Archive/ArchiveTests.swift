@@ -116,7 +116,8 @@ import Web
     func editionsOfAYear() async throws {
         try await closeYear()
         try await school.serve(at: Self.autumn) { client in
-            let (head, book) = (try await school.reader(school.director, client), "/journal/classes/\(school.schoolClass.text)/book.pdf")
+            let head = try await school.reader(school.director, client)
+            let book = "/journal/classes/\(school.schoolClass.text)/book.pdf"
             _ = try await head.post(page + "/storing?year=2026")
             #expect(try await round() == 0, "nothing is stored before its gaps were named")
             #expect(try await head.get(page).body.contains("Пробелов в журналах:"))
@@ -202,7 +203,8 @@ import Web
     }
 
     @Test("AR-8: a result stands under the class in which its period ended") func classOfResult() throws {
-        let (before, after) = (ClassName(grade: 3, letter: "Б"), ClassName(grade: 3, letter: "А"))
+        let before = ClassName(grade: 3, letter: "Б")
+        let after = ClassName(grade: 3, letter: "А")
         let moved: Day = try SeededYear.day("2026-12-07")
         let stays: [YearTables.Stay] = [(name: before, from: nil), (name: after, from: moved)]
         let days: [Day?] = [moved - 40, moved + 20, nil]
@@ -213,7 +215,8 @@ import Web
     @Test("AR-7: books are destroyed only after the school's term, by a decision that is recorded, and do not come back")
     func removal() async throws {
         try await store()
-        let (removal, act) = (page + "/removal?year=2026&kind=book", ["basis": "акт № 3 от 10.01.2033"])
+        let removal = page + "/removal?year=2026&kind=book"
+        let act = ["basis": "акт № 3 от 10.01.2033"]
         try await school.serve(at: SchoolZone.moscow.start(of: try SeededYear.day("2033-01-01"))) { client in
             let head = try await school.reader(school.director, client)
             #expect(try await head.post(page + "/terms", ["books": "6", "summaries": "5"]).status == .unprocessableContent)

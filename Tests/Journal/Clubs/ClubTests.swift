@@ -29,7 +29,8 @@ import Web
             #expect(try await teacher.get("/journal/gradebook").body.contains(page), "it stands among his gradebooks")
             let opened = try await teacher.get(page)
             #expect(opened.status == .ok && opened.body.contains("Белова Маша"))
-            let (masha, egor) = ("cell-\(school.masha.text)", "cell-\(school.egor.text)")
+            let masha = "cell-\(school.masha.text)"
+            let egor = "cell-\(school.egor.text)"
             let wrong = try await teacher.post("\(page)/2026-11-20", [masha: "7", egor: "н", "topic": "Дебют"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"7\"") && wrong.body.contains("value=\"Дебют\""))
             for _ in 1...2 {

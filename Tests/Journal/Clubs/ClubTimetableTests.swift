@@ -113,7 +113,8 @@ import Web
             let teacher = try await school.reader(school.stranger, client)
             _ = try await teacher.post("/journal/groups/\(chess.text)/journal/2026-11-18", ["cell-\(school.masha.text)": "н"])
             func relative(_ topics: [Topic]) async throws -> Browser {
-                let (person, grant) = (UUID.v7(), Guardianship(childID: school.masha, topics: topics, isPrimary: false, until: nil))
+                let person = UUID.v7()
+                let grant = Guardianship(childID: school.masha, topics: topics, isPrimary: false, until: nil)
                 let rights = RightsChanged(personID: person, version: 1, roles: [], children: [grant], ended: false)
                 try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
                 return try await school.reader(person, client, kids: [school.masha])
@@ -127,7 +128,9 @@ import Web
     @Test("DO-4: a course and a programme have the hours of their offers; only the programme meets in the holidays")
     func coursesAndProgrammes() async throws {
         try await story { [self] client in
-            let (offer, course, first) = (UUID.v7(), UUID.v7(), try #require(Day("2026-11-01")))
+            let offer = UUID.v7()
+            let course = UUID.v7()
+            let first = try #require(Day("2026-11-01"))
             let times = try #require(WeeklyTime.read("пт 14:00–14:45"))
             try await school.database.transaction { [self] tx in
                 _ = try StudyGroups.found(course, .course, "Логика", "Логика", classes: [], school: school.school, in: tx)
@@ -173,7 +176,8 @@ import Web
                 let lines = try #require(events.first { $0.contains("UID:\(id.text)@") }).components(separatedBy: "\r\n")
                 return lines.filter { line in ["DTSTART", "SEQUENCE", "STATUS"].contains(where: line.hasPrefix) }.joined(separator: " ")
             }
-            let (club, change) = (ClubLessons.key(chess, wednesday).lessonID, "/journal/schools/\(school.school.text)/substitutions")
+            let club = ClubLessons.key(chess, wednesday).lessonID
+            let change = "/journal/schools/\(school.school.text)/substitutions"
             #expect(try await event(lesson) == "DTSTART:20261125T062500Z")
             #expect(try await event(club) == "DTSTART:20261125T120000Z")
             #expect(try await director.post("\(change)/\(wednesday)/\(lesson.text)/cancellation").status == .seeOther)
@@ -187,7 +191,8 @@ import Web
 
     @Test("An organiser without teachers is led to enter one, and can then name him") func organiser() async throws {
         try await palace.open()
-        let (organiser, teacher) = (UUID.v7(), UUID.v7())
+        let organiser = UUID.v7()
+        let teacher = UUID.v7()
         @Sendable func rights(_ person: UUID, _ role: Role) -> Told<RightsChanged> {
             Told(
                 RightsChanged(personID: person, version: 1, roles: [RoleHeld(schoolID: palace.id, role: role, classID: nil)], children: []))
@@ -198,7 +203,8 @@ import Web
             try GroupStates.changed([palace.group], in: tx)
         }
         try await school.serve { [school, palace] client in
-            let (desk, page) = (try await school.reader(organiser, client), "/journal/groups/\(palace.group.text)")
+            let desk = try await school.reader(organiser, client)
+            let page = "/journal/groups/\(palace.group.text)"
             let empty = try await desk.get(page)
             Palace.isWhole(empty)
             for text in ["пока нет учителей", "/identity/schools/\(palace.id.text)/staff/new", "16:00–17:30"] {

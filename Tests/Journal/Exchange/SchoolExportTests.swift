@@ -25,7 +25,8 @@ import Testing
     @Test("EX-3: the head asks, a process that died is taken over, every download is logged, and the files go after three days")
     func export() async throws {
         try await school.story { client in
-            let (teacher, head) = (try await school.reader(school.biologist, client), try await school.reader(school.director, client))
+            let teacher = try await school.reader(school.biologist, client)
+            let head = try await school.reader(school.director, client)
             let form = ["topic": "Листья", "homework": "§ 13", "cell-\(school.masha.text)": "5", "cell-\(school.egor.text)": "н"]
             #expect(try await teacher.post(school.lesson, form).status == .seeOther)
             try await school.database.execute("update lesson set tenths = 15")
@@ -42,7 +43,8 @@ import Testing
             let ready = try await head.get(page).body
             #expect(ready.contains("оценок: 1") && !ready.contains("<progress") && !ready.contains("[["))
 
-            let (roster, tables) = (try await head.bytes(page + "/oneroster.zip"), try await head.bytes(page + "/tables.zip"))
+            let roster = try await head.bytes(page + "/oneroster.zip")
+            let tables = try await head.bytes(page + "/tables.zip")
             #expect(try text("results.csv", in: roster).contains("\(school.masha.text),fully graded,5,2026-11-20"))
             let users = try text("users.csv", in: roster)
             #expect(users.contains(school.mother.text) && !users.contains(school.otherMother.text))

@@ -89,7 +89,10 @@ extension AbsenceRulesTests {
 
 @Suite("How a term goes") struct StandingTests {
     @Test("JR-19: equal averages share a place, whatever they were made of; an average of 3.5 makes a 4") func places() {
-        let (first, second, third, none) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let first = UUID.v7()
+        let second = UUID.v7()
+        let third = UUID.v7()
+        let none = UUID.v7()
         let standings = [
             first: Standing(subjects: ["Алгебра": .init(marks: 14, weights: 3)]),
             second: Standing(subjects: ["Алгебра": .init(marks: 9, weights: 2), "Труд": .init(marks: 19, weights: 4)]),

@@ -94,9 +94,8 @@ import Web
             try await school.database.execute("update calendar_event set changed_at = '2026-11-19 10:00:07Z' where changes > 0")
             #expect(try await event().last == "LAST-MODIFIED:20261119T100007Z", "reading it again changes nothing")
 
-            let (whole, head) = (
-                try await client.execute(uri: address, method: .get), try await client.execute(uri: address, method: .head)
-            )
+            let whole = try await client.execute(uri: address, method: .get)
+            let head = try await client.execute(uri: address, method: .head)
             #expect(head.status == .ok && head.headers == whole.headers && head.body.readableBytes == 0)
             #expect(try await client.execute(uri: address + "x", method: .head).status == .notFound)
         }
@@ -117,7 +116,8 @@ import Web
                 let ended = SignInsEnded(personID: school.mother, sessionIDs: sessions, at: moment)
                 try await school.database.transaction { try CalendarLink.end(after: ended, in: $0) }
             }
-            let (mothers, pupils) = (try await make(as: school.mother), try await make(as: school.masha))
+            let mothers = try await make(as: school.mother)
+            let pupils = try await make(as: school.masha)
             try await hear([], at: School.noon - 1)
             #expect(try await works(mothers))
             try await hear([], at: School.noon + 1)

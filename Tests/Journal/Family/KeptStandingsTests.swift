@@ -46,10 +46,13 @@ import Testing
     func histories(seed: Int) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)
-        let (database, place) = (school.database, school.school)
+        let database = school.database
+        let place = school.school
         // Everybody has marks in both classes, as a pupil who moved has.
-        let (pupils, classes) = ([school.masha, school.egor, .v7(), .v7()], [school.schoolClass, .v7()])
-        let (from, to) = (try #require(Day("2026-11-02")), try #require(Day("2026-11-20")))
+        let pupils = [school.masha, school.egor, .v7(), .v7()]
+        let classes = [school.schoolClass, .v7()]
+        let from = try #require(Day("2026-11-02"))
+        let to = try #require(Day("2026-11-20"))
         let copies = [RecentStandings(), RecentStandings()]
         var moment = School.noon
         for step in 0..<60 {
@@ -68,14 +71,16 @@ import Testing
             default: try await teach(pupils, in: classes, from: from, at: moment + Double(Int.random(in: -1...2, using: &dice)), &dice)
             }
             moment += 1
-            let (now, copy) = (moment, copies[step % 5 == 0 ? 1 : 0])
+            let now = moment
+            let copy = copies[step % 5 == 0 ? 1 : 0]
             let (kept, fresh, marks) = try await database.read { tx in
                 try (
                     copy.weeks(of: classes, school: place, from: from, to: to, at: now, in: tx),
                     StandingWeeks(of: classes, from: from, to: to, at: now, in: tx), WorkMark.of(pupils, from: from, to: to, in: tx)
                 )
             }
-            let (averages, earlier) = (Self.plain(marks, before: now), Self.plain(marks, before: now - 7 * Self.day))
+            let averages = Self.plain(marks, before: now)
+            let earlier = Self.plain(marks, before: now - 7 * Self.day)
             #expect(kept.pupils == fresh.pupils, "step \(step)")
             #expect(kept.pupils.mapValues { Double($0.all.marks) / Double($0.all.weights) } == averages, "step \(step)")
             #expect(kept.pupils.mapValues(\.place) == Self.places(averages), "step \(step)")
@@ -90,7 +95,8 @@ import Testing
         #expect(copied == [true])
 
         // While nothing changes, only the stamps are read.
-        let (log, now) = (StatementLog(), moment)
+        let log = StatementLog()
+        let now = moment
         _ = try await log.noting {
             try await database.read { try copies[0].weeks(of: classes, school: place, from: from, to: to, at: now, in: $0) }
         }
@@ -98,7 +104,8 @@ import Testing
     }
 
     @Test("JR-19: equal averages share a place in the region, and a grade that one school alone has gets none") func region() async throws {
-        let (people, other) = ((0..<5).map { _ in UUID.v7() }, UUID.v7())
+        let people = (0..<5).map { _ in UUID.v7() }
+        let other = UUID.v7()
         let schools = [school.school, other, other, school.school, school.school]
         let found = try await school.database.transaction { tx in
             try tx.execute(

@@ -52,7 +52,9 @@ import Web
             #expect(
                 page.contains("Риск двойки или н/а за 2-ю четверть") && page.contains("Биология 2,00") && !page.contains("Биология 5,00"))
             for number in 3...4 { try await mark([school.masha: "4"], of: school.schoolClass, at: school.school, number: number) }
-            let (masha, egor, schoolClass) = (school.masha, school.egor, school.schoolClass)
+            let masha = school.masha
+            let egor = school.egor
+            let schoolClass = school.schoolClass
             try await school.database.execute("update mark set value = '3' where person_id = \(egor)")
             let found = try await school.database.read { tx in
                 let record = try #require(try Directory.schoolClass(schoolClass, in: tx))
@@ -83,7 +85,9 @@ import Web
             #expect(figures[0].change == "▲ 1" && figures[3].reckoning == "Биология: 5.")
 
             // Another school of the region, in whose seventh grade somebody has a 5.
-            let (other, theirClass, pupil) = (UUID.v7(), UUID.v7(), UUID.v7())
+            let other = UUID.v7()
+            let theirClass = UUID.v7()
+            let pupil = UUID.v7()
             try await school.database.transaction { tx in
                 try Directory.apply(
                     [

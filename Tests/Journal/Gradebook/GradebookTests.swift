@@ -112,7 +112,8 @@ import Web
     {
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            let (first, second) = (UUID.v7().text, UUID.v7().text)
+            let first = UUID.v7().text
+            let second = UUID.v7().text
             func texts() async throws -> [String] {
                 try await school.database.rows(
                     "select body from remark where not ended union all select body from comment where not ended order by 1", as: String.self
@@ -180,7 +181,8 @@ import Web
             }
             // JR-15, JR-16: each in a section of its own, for the parents; for the pupil the comments alone.
             let words = "/journal/children/\(school.masha.text)/results/words"
-            let (his, hers) = (try await pupil.get(words), try await mother.get(words))
+            let his = try await pupil.get(words)
+            let hers = try await mother.get(words)
             #expect(his.status == .ok && !his.body.contains("тайна") && !his.body.contains("амечания"))
             let comments = try await school.database.rows("select body from comment where not ended", as: String.self)
             #expect(comments.allSatisfy { his.body.contains($0) && hers.body.contains($0) })

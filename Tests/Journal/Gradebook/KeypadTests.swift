@@ -23,9 +23,8 @@ import Web
 
     /// What a pupil has in the lesson, work by work.
     private func cells(of pupil: UUID? = nil) async throws -> [String] {
-        let (lesson, pupil) = (
-            LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-20")), number: 3), pupil ?? school.masha
-        )
+        let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-20")), number: 3)
+        let pupil = pupil ?? school.masha
         let own = try await school.database.read { try LessonCells.of(lesson.lessonID, in: $0) }[pupil]
         return LessonWork.places.compactMap { own?.entry(of: $0).text }.filter { !$0.isEmpty }
     }
@@ -49,7 +48,8 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             #expect(try await teacher.get("/journal/gradebook").body.contains("href=\"\(keypad)\""))
             #expect(try await teacher.post(school.lesson, ["topic": "Листья", "keypad": "1"]).location == keypad + "?saved=1#plan")
-            let (first, second) = (UUID.v7().text, UUID.v7().text)
+            let first = UUID.v7().text
+            let second = UUID.v7().text
             #expect(try await press("3", by: teacher, ["press": first]) == 303)
             // It waited behind the first, and knows the cell as empty.
             #expect(try await press("5", by: teacher, ["press": second]) == 303)
@@ -85,8 +85,10 @@ import Web
 
     @Test("a teacher is asked before he overwrites another, and undoes nothing of his") func twoTeachers() async throws {
         try await school.story { client in
-            let (teacher, head) = (try await school.reader(school.biologist, client), try await school.reader(school.director, client))
-            let (own, was) = (UUID.v7().text, "was-\(school.masha.text)")
+            let teacher = try await school.reader(school.biologist, client)
+            let head = try await school.reader(school.director, client)
+            let own = UUID.v7().text
+            let was = "was-\(school.masha.text)"
             try await press("4", by: head)
             let asked = try await teacher.post(keypad, ["key": "5", "pupil": school.masha.text, "press": own])
             #expect(asked.status == .conflict && asked.body.contains("Этот урок уже изменили") && asked.body.contains("Записать «5»"))
@@ -102,7 +104,8 @@ import Web
         async throws
     {
         try await school.story { client in
-            let (teacher, head) = (try await school.reader(school.biologist, client), try await school.reader(school.director, client))
+            let teacher = try await school.reader(school.biologist, client)
+            let head = try await school.reader(school.director, client)
             let later = keypad.replacing("2026-11-20", with: "2026-11-27")
             #expect(try await press("5", by: teacher, at: later) == 422)
             #expect(try await press("present", by: teacher, at: later) == 422)

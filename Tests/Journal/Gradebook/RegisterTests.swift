@@ -29,7 +29,8 @@ import Web
     func signs() async throws {
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            let (masha, egor) = ("cell-\(school.masha.text)", "cell-\(school.egor.text)")
+            let masha = "cell-\(school.masha.text)"
+            let egor = "cell-\(school.egor.text)"
             let typed = [
                 ("2026-11-06/3", "б", "5"), ("2026-11-11/2", "у/п", "оп 10"), ("2026-11-13/3", "н/п 4", "оп 7"), ("2026-11-18/2", "н", ""),
             ]

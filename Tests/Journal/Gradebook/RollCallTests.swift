@@ -16,7 +16,8 @@ import Web
     @Test("JR-21: one press ends the question who was absent, and changes nothing that is written") func onePress() async throws {
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            let (roll, book) = ("\(school.lesson)/roll", school.gradebook + School.biology + "&day=2026-11-20&number=3")
+            let roll = "\(school.lesson)/roll"
+            let book = school.gradebook + School.biology + "&day=2026-11-20&number=3"
             #expect(try await teacher.get("/journal/gradebook").body.contains("action=\"\(roll)\""))
             #expect(try await teacher.get(book).body.contains("Все были"))
             #expect(try await school.reader(school.stranger, client).post(roll).status == .notFound)

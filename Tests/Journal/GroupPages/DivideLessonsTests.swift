@@ -30,7 +30,8 @@ import Web
             }
 
             let groups = try await school.database.rows("select id from study_group where kind = 'subgroup' order by title", as: UUID.self)
-            let (first, second) = (try #require(groups.first).text, try #require(groups.last).text)
+            let first = try #require(groups.first).text
+            let second = try #require(groups.last).text
             let form = [
                 "subject": "Биология", "from": "2026-11-23", "teacher-\(first)": school.biologist.text,
                 "teacher-\(second)": school.stranger.text, "room-\(second)": "31",

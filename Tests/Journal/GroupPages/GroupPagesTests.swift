@@ -138,7 +138,8 @@ private struct Gymnasium: Sendable {
             let again = try await deputy.post(school.division, form)
             #expect(again.status == .unprocessableContent && again.body.contains("уже разделён"))
             let groups = try await school.groups()
-            let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+            let first = try #require(groups["1 группа"])
+            let second = try #require(groups["2 группа"])
             #expect(first.members == Set(school.pupils.prefix(3)) && second.members == Set(school.pupils.suffix(3)))
 
             // Somebody new is in no group until he is placed; what another has changed meanwhile stays.
@@ -206,7 +207,8 @@ private struct Gymnasium: Sendable {
         try await school.story { [school] client in
             let deputy = try await school.visitor(school.deputy, client)
             let address = "/journal/schools/\(school.school.school.text)/groups"
-            let (one, other) = (school.school.one.text, school.school.other.text)
+            let one = school.school.one.text
+            let other = school.school.other.text
             let merged = [("kind", "merged"), ("title", "7А + 7Б"), ("subject", "Физкультура"), ("class", one)]
             let alone = try await deputy.post(address, merged)
             #expect(alone.status == .unprocessableContent && alone.body.contains("хотя бы два класса") && alone.body.contains("7А + 7Б"))

@@ -42,7 +42,8 @@ struct DividedClass: Sendable {
     ///   - from: the first day on which it does.
     func plan(room: String = "214", from: Day? = nil) async throws {
         let groups = try await groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
         let schoolClass = school.schoolClass
         func newLine(
             _ group: UUID, _ weekday: Int, _ number: Int, _ subject: String, _ room: String, _ teacher: UUID, weeks: String = "1"

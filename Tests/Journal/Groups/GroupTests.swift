@@ -123,7 +123,8 @@ struct TwoClasses: Sendable {
     @Test("YR-2, LS-2: a pupil whom the school's list moves to another class leaves his old class's groups that day, and no club")
     func moves() async throws {
         try await school.open()
-        let (half, club) = (UUID.v7(), UUID.v7())
+        let half = UUID.v7()
+        let club = UUID.v7()
         try await school.database.transaction { [school] tx in
             try tx.execute(
                 """

@@ -55,7 +55,8 @@ import Web
     func register() async throws {
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            let (masha, egor) = ("cell-\(school.masha.text)", "cell-\(school.egor.text)")
+            let masha = "cell-\(school.masha.text)"
+            let egor = "cell-\(school.egor.text)"
             for (lesson, hers, his) in [("2026-11-06/3", "4", "н"), ("2026-11-11/2", "5", "3")] {
                 let form = ["topic": "Листья", masha: hers, egor: his]
                 #expect(try await teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status == .seeOther)
@@ -99,10 +100,10 @@ import Web
     @Test("BY-10: after a leaving that is dated back, the former school only erases what it wrote for the next one's days")
     func datedBack() async throws {
         try await school.story { [school] client in
-            let (teacher, cell) = (try await school.reader(school.biologist, client), "cell-\(school.egor.text)")
-            let (before, after) = (
-                school.lesson.replacing("2026-11-20/3", with: "2026-11-06/3"), school.lesson.replacing("2026-11-20/3", with: "2026-11-13/3")
-            )
+            let teacher = try await school.reader(school.biologist, client)
+            let cell = "cell-\(school.egor.text)"
+            let before = school.lesson.replacing("2026-11-20/3", with: "2026-11-06/3")
+            let after = school.lesson.replacing("2026-11-20/3", with: "2026-11-13/3")
             for lesson in [before, after] { #expect(try await teacher.post(lesson, [cell: "н"]).status == .seeOther) }
             let moved = PupilChanged(
                 personID: school.egor, version: 2, schoolID: .v7(), classID: otherClass, accountNumber: "0270000009",

@@ -47,7 +47,8 @@ import Web
         try await divided.open()
         let begin = try #require(DividedClass.begin)
         let groups = try await divided.groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
         let new = try await enrol(26)
         #expect(try await divisions().troubles == [school.schoolClass: 26])
         try await place(Dictionary(uniqueKeysWithValues: new.enumerated().map { ($1, $0 < 14 ? first : second) }), from: begin)
@@ -78,7 +79,8 @@ import Web
     func change() async throws {
         try await divided.open()
         let groups = try await divided.groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
         let day = try #require(Day("2026-11-12"))
         try await school.serve { [self, school, divided] client in
             let ivanova = try await school.reader(divided.ivanova, client)
@@ -104,7 +106,8 @@ import Web
     func changes() async throws {
         try await divided.open()
         let groups = try await divided.groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
         try await school.serve { [school, root, divided] client in
             let deputy = try await school.reader(school.director, client)
             func lesson(_ day: String, _ number: Int, _ group: UUID? = nil) throws -> String {

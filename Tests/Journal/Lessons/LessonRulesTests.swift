@@ -32,8 +32,10 @@ import Web
             """
         let matched = try await school.take(try FileTimetable(Data(list.utf8)), from: Self.monday)
         #expect(matched.homeless == 0)
-        let (timetable, classes) = (try await school.timetable(), try await school.classes())
-        let (first, second) = (try #require(classes["7А"]), try #require(classes["7Б"]))
+        let timetable = try await school.timetable()
+        let classes = try await school.classes()
+        let first = try #require(classes["7А"])
+        let second = try #require(classes["7Б"])
         for one in [first, second] {
             let slots = timetable.slots(of: one, on: Self.monday)
             #expect(slots.map(\.subject).first == "Физкультура" && slots.first?.rooms == ["Зал", "Двор"])
@@ -117,13 +119,12 @@ import Web
         let school = divided.school
         try await divided.open()
         let groups = try await divided.groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
         let place = LessonChange.Place(day: Self.monday + 1, number: 3)
         func key(_ group: UUID) -> LessonKey { LessonKey(classID: school.schoolClass, day: place.day, number: 3, groupID: group) }
-        let (was, now) = (
-            LessonChange.Content(subject: DividedClass.english, teachers: [divided.ivanova], rooms: ["214"]),
-            LessonChange.Content(subject: DividedClass.english, teachers: [divided.petrova], rooms: ["310"])
-        )
+        let was = LessonChange.Content(subject: DividedClass.english, teachers: [divided.ivanova], rooms: ["214"])
+        let now = LessonChange.Content(subject: DividedClass.english, teachers: [divided.petrova], rooms: ["310"])
         let change = LessonChange(
             lesson: key(first).lessonID, group: first, home: place, held: place, was: was, now: now, joined: key(second).lessonID)
         try await school.database.transaction { tx in

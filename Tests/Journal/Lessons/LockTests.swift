@@ -17,9 +17,9 @@ import Web
     private static let usual = ["five": "4,5", "four": "3,5", "three": "2,5", "fewestMarks": "3", "mostMissed": "50"]
 
     @Test("Closing: of seven days on 10 September the lesson of 2 September is shut, that of the third is not") func example() throws {
-        let (second, third, today) = (
-            try #require(Day("2026-09-02")), try #require(Day("2026-09-03")), try #require(Day("2026-09-10"))
-        )
+        let second = try #require(Day("2026-09-02"))
+        let third = try #require(Day("2026-09-03"))
+        let today = try #require(Day("2026-09-10"))
         #expect(LessonLock.hasAged(second, after: 7, today: today) && !LessonLock.hasAged(third, after: 7, today: today))
     }
 

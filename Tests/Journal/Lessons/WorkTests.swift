@@ -99,11 +99,13 @@ import Web
         let retakes = AssessmentRules.Retakes.allCases[seed % 4]
         try await rule(retakes)
         let monday = try #require(Day("2026-11-02"))
-        var (sum, weights) = (0, 0)
+        var sum = 0
+        var weights = 0
         for day in 0..<5 {
             var works: [Int: RecordLesson.Work] = [:]
             for place in 1...Int.random(in: 1...3, using: &dice) {
-                let (marks, tenths) = (WorkRulesTests.marks(&dice), Int.random(in: 0...100, using: &dice))
+                let marks = WorkRulesTests.marks(&dice)
+                let tenths = Int.random(in: 0...100, using: &dice)
                 let entry = CellEntry(mark: marks.text, comment: nil, attendance: .present, lateMinutes: nil)
                 works[place] = .init(work: LessonWork(title: "Работа \(place)", tenths: tenths), cells: [school.masha: entry])
                 for attempts in marks.parts.map({ $0.compactMap { Int($0) } }) {
@@ -138,7 +140,8 @@ import Web
             let entry = try CellEntry(typed, on: begin + day)
             try await record([1: .init(work: LessonWork(title: title, tenths: tenths), cells: [school.masha: entry])], on: begin + day)
         }
-        let (before, after) = (begin + 11, begin + 13)
+        let before = begin + 11
+        let after = begin + 13
         #expect(try await average(from: begin, on: after).text(.russian) == "4,25", "off unless the school decides")
         try await rule(.newer, countsOwed: true)
         #expect(try await average(from: begin, on: before).text(.russian) == "4,25")
@@ -155,7 +158,8 @@ import Web
         try await school.story { [school, card] client in
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            let (first, second) = ("cell-\(school.masha.text)", "cell-2-\(school.masha.text)")
+            let first = "cell-\(school.masha.text)"
+            let second = "cell-2-\(school.masha.text)"
             let plain = ["topic": "Листья", "work": "", "weight": "1", "was-weight": "1", first: "5"]
             #expect(try await teacher.post(school.lesson, plain).status == .seeOther)
             let page = school.gradebook + School.biology + "&day=2026-11-20&number=3"
@@ -204,7 +208,8 @@ import Web
     @Test("what is wrong in a second column is named, and everything typed stays") func wrong() async throws {
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            let (first, second) = ("cell-\(school.masha.text)", "cell-2-\(school.masha.text)")
+            let first = "cell-\(school.masha.text)"
+            let second = "cell-2-\(school.masha.text)"
             for (field, value) in [(second, "н"), (second, "семь"), ("weight-2", "12")] {
                 let form = ["work-2": "Тест", "weight-2": "2", first: "5", second: "4"].merging([field: value]) { $1 }
                 let again = try await teacher.post(school.lesson, form)

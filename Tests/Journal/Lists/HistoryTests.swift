@@ -59,12 +59,16 @@ import Testing
     }
 
     private func lessons(_ text: String) async throws -> ImportReport {
-        let (list, school, outbox) = (ImportLessons(table: try NamedRows(text: text)), school, outbox)
+        let list = ImportLessons(table: try NamedRows(text: text))
+        let school = school
+        let outbox = outbox
         return try await database.transaction { try list.run(school: school, at: Self.now, in: $0, outbox: outbox) }
     }
 
     private func take(_ list: PupilList, _ text: String) async throws -> ImportReport {
-        let (list, school, outbox) = (ImportPupilList(list: list, table: try NamedRows(text: text)), school, outbox)
+        let list = ImportPupilList(list: list, table: try NamedRows(text: text))
+        let school = school
+        let outbox = outbox
         return try await database.transaction { try list.run(school: school, at: Self.now, in: $0, outbox: outbox) }
     }
 
@@ -219,7 +223,8 @@ import Testing
                 "comment history 2026-10-07", "comment history 2026-10-08", "comment news 2026-11-20", "remark history 2026-10-06",
             ])
         let seventh = ListedPupil(id: .v7(), school: school, schoolClass: schoolClass)
-        let (school, outbox) = (school, outbox)
+        let school = school
+        let outbox = outbox
         let taken = try await database.transaction {
             try WaitingLines.apply(school: school, arrived: ("P7", seventh), at: Self.now, in: $0, outbox: outbox)
         }

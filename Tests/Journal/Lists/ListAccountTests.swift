@@ -39,7 +39,9 @@ import Testing
 
     @Test("A column, a row, a sheet or a merged cell that is added to a list does not vanish") func addedCells() async throws {
         try await school.open()
-        let (id, outbox, now) = (school.school, school.outbox, School.noon)
+        let id = school.school
+        let outbox = school.outbox
+        let now = School.noon
         func check(_ kind: TableKind, _ table: String, _ sample: String, _ run: @escaping Import) async throws {
             let book = SampleBook(sample)
             let plain = try await tried(book.xlsx, as: kind, into: table, run)
@@ -70,7 +72,9 @@ import Testing
 
     @Test("A row that a later one replaces is named, and so is a value that is not stored") func replaced() async throws {
         try await school.open()
-        let (id, outbox, now) = (school.school, school.outbox, School.noon)
+        let id = school.school
+        let outbox = school.outbox
+        let now = School.noon
         func said(_ kind: TableKind, _ text: String, _ run: @escaping Import) async throws -> String {
             try await tried(Data(text.utf8), as: kind, into: "waiting_line", run)
         }
@@ -92,7 +96,8 @@ import Testing
         try await school.open()
         try await school.serve { [school] client in
             let deputy = try await school.reader(school.director, client)
-            let (files, form) = ("/journal/schools/\(school.school.text)/timetable-files", ["from": "2026-11-23"])
+            let files = "/journal/schools/\(school.school.text)/timetable-files"
+            let form = ["from": "2026-11-23"]
             let dayless = try await deputy.post(files, form, file: "file", named: "grid.xlsx", SampleBook("№;7Б\n1;Химия").xlsx)
             #expect(dayless.status == .unprocessableContent && dayless.body.contains("не найден день недели"))
             let list = Data("Класс;День;Урок;Предмет;Учитель;Преподаватель;Заметка\n7Б;чт;2;Химия;S1;S2;Халаты\n".utf8)

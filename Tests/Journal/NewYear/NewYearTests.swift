@@ -21,7 +21,9 @@ import Web
         var random = SeededGenerator(seed: seed)
         let day = Self.day(["2026-07-01", "2026-08-25", "2026-09-03"][seed])
         let turning = TurningSchool(younger: 1 + random.below(3), graduates: 1 + random.below(3))
-        let (school, seventh, masha) = (turning.school, turning.seventh.text, turning.school.masha)
+        let school = turning.school
+        let seventh = turning.seventh.text
+        let masha = turning.school.masha
         try await turning.open()
         for week in 0..<(2 + random.below(3)) {
             let value: Int = 2 + random.below(4)
@@ -53,7 +55,8 @@ import Web
         try await turning.move(on: day, version: 2)
         try await turning.hear(.applied, version: 2, times: 1, on: day)
         try await school.serve(at: TurningSchool.noon(day)) { client in
-            let (after, earlier) = (try await read(client), await before.texts)
+            let after = try await read(client)
+            let earlier = await before.texts
             #expect(after == earlier)
             let head = try await school.reader(school.director, client)
             for address in [turning.page, turning.page + "/week"] { #expect(try await head.post(address, [:]).status == .seeOther) }
@@ -102,7 +105,8 @@ import Web
 
     @Test("YR-2, MV-12: nothing of last year holds until it is accepted, twice is once, and an undo takes it all back")
     func proposals() async throws {
-        let (turning, day) = (TurningSchool(), Self.day("2026-08-25"))
+        let turning = TurningSchool()
+        let day = Self.day("2026-08-25")
         let school = turning.school
         try await turning.open()
         let untouched = try await turning.state()
@@ -111,7 +115,8 @@ import Web
         try await school.serve(at: TurningSchool.noon(day)) { client in
             let head = try await school.reader(school.director, client)
             let (biologist, stranger) = try await (school.reader(school.biologist, client), school.reader(school.stranger, client))
-            let (eighth, form) = ("/journal/classes/\(turning.eighth.text)/people", "/journal/classes/\(turning.eighth.text)/new-year")
+            let eighth = "/journal/classes/\(turning.eighth.text)/people"
+            let form = "/journal/classes/\(turning.eighth.text)/new-year"
             for teacher in [biologist, stranger] { #expect(try await teacher.get(eighth).status == .notFound) }
             let proposed = try await head.get(form).body
             for text in ["из 7", "Агапов Егор", "Прошлогодние планы"] { #expect(proposed.contains(text), "\(text)") }
@@ -155,7 +160,8 @@ import Web
 
     @Test("MV-12: a timetable that was brought for the new year outlasts the change, also where it repeats the old one")
     func broughtBefore() async throws {
-        let (turning, day) = (TurningSchool(), Self.day("2026-08-25"))
+        let turning = TurningSchool()
+        let day = Self.day("2026-08-25")
         let school = turning.school
         try await turning.open()
         let same = ReplaceLines.NewLine(
@@ -170,7 +176,8 @@ import Web
 
     @Test("MV-11: Identity is told of debts, missing results, closings, the next terms and the first new mark") func results() async throws
     {
-        let (turning, june) = (TurningSchool(), Self.day("2026-06-01"))
+        let turning = TurningSchool()
+        let june = Self.day("2026-06-01")
         let school = turning.school
         try await turning.open()
         try await school.database.execute("delete from term where school_id = \(school.school) and starts_on > \(june)")
@@ -183,7 +190,8 @@ import Web
 
         try await turning.reported.set([.init(pupil: school.masha, year: 2025, part: "year", value: "2")])
         try await school.serve(at: TurningSchool.noon(june)) { client in
-            let (head, next) = (try await school.reader(school.director, client), "/journal/schools/\(school.school.text)/school-year/next")
+            let head = try await school.reader(school.director, client)
+            let next = "/journal/schools/\(school.school.text)/school-year/next"
             let page = try await head.get(next).body
             for day in ["2026-09-01", "2026-10-24", "2027-05-25"] { #expect(page.contains("value=\"\(day)\""), "\(day)") }
             var terms = ["name-0": "1 четверть", "starts-0": "2026-06-02", "ends-0": "2026-10-24"]

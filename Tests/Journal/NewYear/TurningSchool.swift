@@ -38,7 +38,8 @@ struct TurningSchool: Sendable {
     static func noon(_ day: Day) -> Date { SchoolZone.moscow.start(of: day) + 12 * 3600 }
 
     func open() async throws {
-        let (id, begin) = (school.school, Self.day("2025-09-01"))
+        let id = school.school
+        let begin = Self.day("2025-09-01")
         try await reported.open()
         try await school.database.transaction { tx in
             let classes = [(sixth, 6), (eighth, 8)].map { ClassChanged(classID: $0, schoolID: id, version: 1, grade: $1, letter: "Б") }

@@ -118,7 +118,8 @@ import Web
         let end = book.pages[algebra[7].sheet]
         #expect(end.contains("Уроков по расписанию: 102") && end.contains("Проведено уроков: 102") && end.contains("И. П. Громова"))
         for spread in book.spreads {
-            let (left, right) = (book.pages[spread.sheet - 1], book.pages[spread.sheet])
+            let left = book.pages[spread.sheet - 1]
+            let right = book.pages[spread.sheet]
             #expect(spread.sheet.isMultiple(of: 2) && right.matches(of: /Тема \d/).count == spread.dates.count, "\(spread)")
             #expect(number(of: left) != nil && number(of: left) == number(of: right))
         }
@@ -252,7 +253,9 @@ import Web
     }
 
     @Test("a birthday follows the newest message, and comes with a republished one") func birthdays() async throws {
-        let (database, id, day) = (TestDatabase.current.database, UUID.v7(), try SeededYear.day("2013-03-07"))
+        let database = TestDatabase.current.database
+        let id = UUID.v7()
+        let day = try SeededYear.day("2013-03-07")
         func after(_ told: (version: Int64, born: Day?)...) async throws -> Day? {
             let received = told.map {
                 Received(

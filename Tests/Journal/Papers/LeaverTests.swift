@@ -31,7 +31,10 @@ import Web
 
     /// Masha goes to a lyceum on 16 November, by an order.
     private func transferMasha() async throws -> (school: UUID, head: UUID) {
-        let (lyceum, theirClass, head, school) = (UUID.v7(), UUID.v7(), UUID.v7(), school)
+        let lyceum = UUID.v7()
+        let theirClass = UUID.v7()
+        let head = UUID.v7()
+        let school = school
         let (first, since) = try (day("2020-09-01"), day("2026-11-16"))
         let born = PersonChanged(
             personID: school.masha, version: 2, name: PersonName(surname: "Белова", given: "Маша"), gender: .female, accent: .sea,
@@ -64,7 +67,9 @@ import Web
     @Test("MV-3: the newest version of a line holds in any order of arrival; a cancelled, lost or erased one tells nothing")
     func hearing() async throws {
         try await school.open()
-        let (id, first, school) = (UUID.v7(), try day("2026-11-16"), school)
+        let id = UUID.v7()
+        let first = try day("2026-11-16")
+        let school = school
         func line(_ version: Int64, id: UUID, ended: Bool = false) -> PupilOrderChanged {
             PupilOrderChanged(
                 lineID: id, version: version, schoolID: school.school, personID: school.masha, kind: .leaving, effectiveOn: first,
@@ -96,7 +101,8 @@ import Web
         let (turn, council) = try (day(changeDay), SignedPaper(number: "7", day: day("2026-05-27")))
         let (first, sixth, seventh) = try await (reported.addClass(1, "А"), reported.addClass(6, "Б"), school.schoolClass)
         let (ninth, last) = try await (reported.addClass(9, "А"), reported.addClass(11, "А"))
-        var (pupils, lines) = ([ReportedSchool.Pupil](), [PupilOrderChanged]())
+        var pupils = [ReportedSchool.Pupil]()
+        var lines = [PupilOrderChanged]()
         func move(_ count: Int, _ kind: OrderKind, from: UUID?, to: UUID?, reason: LeavingReason? = nil, isConditional: Bool = false) {
             for _ in 0..<count {
                 var stays: [(schoolClass: UUID, from: Day?, until: Day?)] = []
@@ -187,7 +193,8 @@ import Web
             let (head, newHead) = try await (school.reader(school.director, client), school.reader(lyceum.head, client))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let leavers = "/journal/schools/\(school.school.text)/leavers/"
-            let (hers, family) = (leavers + school.masha.text, "/journal/children/\(school.masha.text)/leaving")
+            let hers = leavers + school.masha.text
+            let family = "/journal/children/\(school.masha.text)/leaving"
             #expect(try await head.get(hers).body.contains("\(hers)/study.pdf"))
             #expect(try await mother.get("/journal/children/\(school.masha.text)/results").body.contains(family))
             for (reader, home) in [(mother, family), (head, hers)] {

@@ -16,10 +16,12 @@ import Testing
     @Test("KT-2: however lines are joined and placed, each is counted once, and joining the last pairs leaves none") func generated() {
         for seed in 0..<300 {
             var random = SeededGenerator(seed: seed)
-            let (all, count) = (lessons(random.below(12)), 1 + random.below(14))
+            let all = lessons(random.below(12))
+            let count = 1 + random.below(14)
             var course = PlanCourse(PlanUse(plan: plan, count: count, joined: Set((0..<3).map { _ in random.below(16) })), all)
             for _ in 0..<(all.isEmpty ? 0 : random.below(3)) {
-                let (line, lesson) = (1 + random.below(count), all[random.below(all.count)])
+                let line = 1 + random.below(count)
+                let lesson = all[random.below(all.count)]
                 let moved = PlanCourse(course.placing(line, at: lesson), all)
                 #expect(moved.lines(of: lesson)?.lowerBound == line, "seed \(seed)")
                 #expect(all.allSatisfy { $0 >= lesson || moved.lines(of: $0) == course.lines(of: $0) }, "seed \(seed)")
@@ -35,7 +37,8 @@ import Testing
     }
 
     @Test("a plan that is brought in December goes on from the last written topic, else from the count of lessons") func december() {
-        let (all, today) = (lessons(34), first + 7 * 15)
+        let all = lessons(34)
+        let today = first + 7 * 15
         let lines = (1...34).map { PlanLine(topic: $0 % 5 == 0 ? "Решение задач" : $0 == 13 ? "Тема 12" : "Тема \($0)") }
         func next(_ topics: [Int: String], chosen: Int? = nil) -> [Int?] {
             let written = Dictionary(uniqueKeysWithValues: topics.map { (all[$0 - 1], $1) })

@@ -100,7 +100,8 @@ import Web
             #expect(try await !desk.browser.get(desk.address()).body.contains("не хватает"))
             #expect(try await desk.topic("2027-05-14/4") == "Тема 33. Тема 34")
         }
-        let (begin, end) = (try #require(Day("2026-07-01")), try #require(Day("2027-08-31")))
+        let begin = try #require(Day("2026-07-01"))
+        let end = try #require(Day("2027-08-31"))
         let (before, year, autumn) = try await school.database.transaction { tx in
             let timetable = try SchoolTimetable.of(school: school.school, in: tx)
             let before = try PlanProgress.of([school.schoolClass], timetable, days: begin...end, today: begin + 80, in: tx)
@@ -167,12 +168,14 @@ import Web
     func shared() async throws {
         let divided = DividedClass()
         try await divided.open()
-        let (school, groups) = (divided.school, try await divided.groups())
+        let school = divided.school
+        let groups = try await divided.groups()
         try await school.serve { client in
             func desk(_ person: UUID, _ title: String) async throws -> Desk {
                 Desk(browser: try await school.reader(person, client), group: try #require(groups[title]), subject: DividedClass.english)
             }
-            let (first, second) = (try await desk(divided.ivanova, "1 группа"), try await desk(divided.petrova, "2 группа"))
+            let first = try await desk(divided.ivanova, "1 группа")
+            let second = try await desk(divided.petrova, "2 группа")
             let plan = try await first.bring(12).plan
             #expect(try await second.send("/preview", ["plan": plan]) == .notFound, "a preview is its author's")
             try await first.send("/preview", ["plan": plan, "also": second.group.text])
@@ -184,7 +187,8 @@ import Web
             #expect(try await topics() == ["Тема 5", "Тема 7"])
 
             try await first.write("2026-11-24/3", ["topic": "Записано заранее"])
-            let (deputy, root) = (try await school.reader(school.director, client), "/journal/schools/\(school.school.text)")
+            let deputy = try await school.reader(school.director, client)
+            let root = "/journal/schools/\(school.school.text)"
             let absent = ["teacher": divided.ivanova.text, "from": "2026-11-24", "until": "2026-11-24"]
             let list = try #require(try await deputy.post("\(root)/absent-teachers", absent).location)
             let lesson = try #require(try await deputy.get(list).body.firstMatch(of: /name="(do-[0-9a-f-]+)"/))
@@ -224,7 +228,8 @@ import Web
     @Test("KT-6: minutes add up over each pupil's own day, and only warn") func minutes() async throws {
         let divided = DividedClass()
         try await divided.open()
-        let (school, groups) = (divided.school, try await divided.groups())
+        let school = divided.school
+        let groups = try await divided.groups()
         try await school.serve { client in
             let head = try await school.reader(school.director, client)
             let whole = Desk(browser: head, group: school.schoolClass, subject: "")

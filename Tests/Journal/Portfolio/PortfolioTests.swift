@@ -253,7 +253,8 @@ import Web
                 let who = isTeacher ? teacher : mother
                 switch all.isEmpty ? 0 : dice.below(6) {
                 case 0:
-                    let (round, value) = (1 + dice.below(2), values[dice.below(4)])
+                    let round = 1 + dice.below(2)
+                    let value = values[dice.below(4)]
                     let form = olympiad(["once": "\(step)", "round": "\(round)", "result": value])
                     #expect(try await who.post(adding, form).status == .seeOther)
                     let person = isTeacher ? school.classTeacher : school.mother
@@ -267,7 +268,9 @@ import Web
                     all[place].isConfirmed = true
                     all[place].rounds = all[place].rounds.mapValues { Known.Round(value: $0.value, isConfirmed: true) }
                 case 3, 4:
-                    let (place, round, value) = (dice.below(all.count), 1 + dice.below(2), (values + [""])[dice.below(5)])
+                    let place = dice.below(all.count)
+                    let round = 1 + dice.below(2)
+                    let value = (values + [""])[dice.below(5)]
                     let known = all[place]
                     #expect(try await who.post("\(one(known.id))/rounds/\(round)", ["result": value]).status == .seeOther)
                     let old = known.rounds[round]

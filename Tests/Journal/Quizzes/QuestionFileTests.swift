@@ -253,7 +253,8 @@ extension QuestionList {
     }
 
     @Test("the number of an option's picture does not tell whether it is the right one") func picturesOfOptions() throws {
-        let (right, wrong) = (Self.picture("верная"), Self.picture("другая"))
+        let right = Self.picture("верная")
+        let wrong = Self.picture("другая")
         let tags = [right, wrong].map { GiftWriter.escaped("<img src=\"data:image/gif;base64,\($0.base64EncodedString())\">") }
         var seen: Set<String> = []
         for _ in 0..<40 {
@@ -279,7 +280,9 @@ extension QuestionList {
         for kind in 0..<9 {
             var draft = QuestionDraft(line: 1, text: words(0) + (dice.chance(50) ? "\n\n  \(words(1))" : ""))
             draft.points = Int.random(in: 1...3, using: &dice)
-            let (one, two, three) = (words(1), words(2), words(3))
+            let one = words(1)
+            let two = words(2)
+            let three = words(3)
             switch kind {
             case 0: draft.answers = [.init(text: one, isRight: false, weight: 25), .init(text: two), .init(text: three, isRight: false)]
             case 1: draft.answers = [.init(text: one), .init(text: two), .init(text: three, isRight: false)]

@@ -124,7 +124,8 @@ import Web
             let assigned = try #require(try await school.database.rows("select id from assigned_quiz", as: UUID.self).first)
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let attempt = try #require(try await masha.post("/journal/tests/\(assigned.text)/attempts").location)
-            let (page, data) = (Self.whole(try await masha.get(attempt)), try await masha.get(attempt, accept: json).body)
+            let page = Self.whole(try await masha.get(attempt))
+            let data = try await masha.get(attempt, accept: json).body
             for secret in ["тайна", "3,14", "0,01", "weight"] { #expect(!page.contains(secret) && !data.contains(secret), "\(secret)") }
             let picture = try Self.picture(in: page)
             #expect(try await masha.bytes(picture) == map)

@@ -11,7 +11,8 @@ import Testing
         var dice = SeededGenerator(seed: seed)
         let letters = Array("абвгдеёжзийклмнопрстуфхцчшщъыьэюя")
         let word = String((0..<Int.random(in: 2...12, using: &dice)).compactMap { _ in letters.randomElement(using: &dice) })
-        let (whole, tenths) = (Int.random(in: -50...5000, using: &dice), Int.random(in: 1...9, using: &dice))
+        let whole = Int.random(in: -50...5000, using: &dice)
+        let tenths = Int.random(in: 1...9, using: &dice)
         for right in [word, "\(word) \(word)", "\(whole)", "\(whole),\(tenths)"] {
             var written = right
             if dice.chance(50) { written = written.uppercased() }

@@ -246,7 +246,8 @@ import Web
             func page(after form: [String: String]) async throws -> String {
                 try await teacher.get(try #require(try await teacher.post("\(results)/marks", form).location)).body
             }
-            let (mark, notThere) = ("mark-\(school.masha.text)", "в журнале её нет")
+            let mark = "mark-\(school.masha.text)"
+            let notThere = "в журнале её нет"
             let saved = try await page(after: [mark: "5"])
             #expect(saved.contains("Сохранено. 1 оценка") && saved.contains(notThere) && saved.contains("value=\"test\" selected"))
             let form = [mark: "5", "to": "gradebook", "lesson": "2026-11-20/3", "kind": "homework"]

@@ -23,7 +23,8 @@ import Web
         let school = divided.school
         try await divided.open()
         let groups = try await divided.groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
         try await school.serve { client in
             let teacher = try await school.reader(divided.ivanova, client)
             let director = try await school.reader(school.director, client)

@@ -44,7 +44,8 @@ import Web
 
     private func keeping(at now: Date = School.noon) async throws -> JournalKeeping {
         try await school.database.read { [school] tx in
-            let (timetable, today) = (try SchoolTimetable.of(school: school.school, in: tx), SchoolZone.moscow.day(of: now))
+            let timetable = try SchoolTimetable.of(school: school.school, in: tx)
+            let today = SchoolZone.moscow.day(of: now)
             let books = try SchoolGradebooks(timetable, Directory.classes(ofSchool: school.school, in: tx), today: today, in: tx)
             return try JournalKeeping(books, timetable, today: today, in: tx)
         }
@@ -88,9 +89,8 @@ import Web
             for (date, substitute) in [("2026-11-06", nil), ("2026-11-11", school.stranger)] {
                 let day = try #require(Day(date))
                 let slot = try #require(timetable.slots(of: school.schoolClass, on: day).first)
-                let (key, was) = (
-                    slot.key(in: school.schoolClass, on: day), LessonChange.Content(subject: "Биология", teachers: slot.teachers, rooms: [])
-                )
+                let key = slot.key(in: school.schoolClass, on: day)
+                let was = LessonChange.Content(subject: "Биология", teachers: slot.teachers, rooms: [])
                 var change = LessonChange(
                     lesson: key.lessonID, group: school.schoolClass, home: key.dayAndNumber, held: key.dayAndNumber, was: was, now: was)
                 if let substitute { change.now.teachers = [substitute] } else { change.cancel() }
@@ -101,9 +101,8 @@ import Web
                 school.classTeacher, from: ill, until: ill, school: school.school, by: school.director, at: School.noon, in: tx)
         }
         try await school.serve { [self] client in
-            let (teacher, substitute) = (
-                try await school.reader(school.biologist, client), try await school.reader(school.stranger, client)
-            )
+            let teacher = try await school.reader(school.biologist, client)
+            let substitute = try await school.reader(school.stranger, client)
             // Two days after one lesson, and a week after the other.
             #expect(
                 try await teacher.post(home + "/lessons/2026-11-18/2", ["topic": "Корень", "homework": "не задано"]).status == .seeOther)
@@ -135,7 +134,8 @@ import Web
     {
         try await school.open()
         try await school.database.transaction { [school] tx in
-            let (first, pupil) = (UUID.v7(), UUID.v7())
+            let first = UUID.v7()
+            let pupil = UUID.v7()
             try Directory.apply([Told(ClassChanged(classID: first, schoolID: school.school, version: 1, grade: 1, letter: "А"))], in: tx)
             let enrolled = PupilChanged(
                 personID: pupil, version: 1, schoolID: school.school, classID: first, accountNumber: "0270000003", pupilCode: "I44F2EUE3",
@@ -154,7 +154,8 @@ import Web
         }
         let kept = try await keeping(at: Self.lastWeek)
         // She can write there no more: her lessons stay in her row, and nothing is due.
-        let (gone, come) = (try #require(kept.teachers[school.biologist]), try #require(kept.teachers[school.stranger]))
+        let gone = try #require(kept.teachers[school.biologist])
+        let come = try #require(kept.teachers[school.stranger])
         #expect(lessons(gone) == [5, 5, 5] && gone.count(.results) == 0 && gone.due.isEmpty)
         #expect(come.due == JournalKeeping.Due(results: 2, marks: 2, topics: 11, homework: 10))
         #expect(kept.nobody.count(.results) == 2 && kept.nobody.lessons.count == 6)
@@ -167,7 +168,8 @@ import Web
         try await divided.open()
         try await school.serve { [self] client in
             let teacher = try await school.reader(school.biologist, client)
-            let (masha, egor) = ("cell-\(school.masha.text)", "cell-\(school.egor.text)")
+            let masha = "cell-\(school.masha.text)"
+            let egor = "cell-\(school.egor.text)"
             for (place, cells) in [("11/2", [masha: "4/5", egor: "2→4"]), ("13/3", [masha: "3", egor: "5"])] {
                 #expect(try await teacher.post(home + "/lessons/2026-11-" + place, cells).status == .seeOther)
             }
@@ -214,7 +216,8 @@ import Web
     @Test("every figure opens a list whose lines open, on page and paper, within the statements of a page") func lists() async throws {
         try await divided.open()
         try await school.serve(at: Self.lastWeek) { [self] client in
-            let (head, teacher) = (try await school.reader(school.director, client), try await school.reader(school.biologist, client))
+            let head = try await school.reader(school.director, client)
+            let teacher = try await school.reader(school.biologist, client)
             let classTeacher = try await school.reader(school.classTeacher, client)
             let starts = [(head, root + "/teachers?grade=7"), (classTeacher, home + "/teachers"), (teacher, "/journal/reminder")]
             for (reader, start) in starts {
@@ -254,7 +257,8 @@ import Web
         try await bringLessons(of: "Биология", weekdays: [3, 5], but: ["2026-12-16"])
         try await bringLessons(of: "История", weekdays: [5])
         try await school.serve(at: Self.lastWeek) { [self] client in
-            let (head, teacher) = (try await school.reader(school.director, client), try await school.reader(school.biologist, client))
+            let head = try await school.reader(school.director, client)
+            let teacher = try await school.reader(school.biologist, client)
             let first = try await Self.text(teacher, "/journal/gradebook")
             #expect(first.contains("не выставлены 2 оценки за период") && first.contains("1 урок без темы"))
             #expect(!first.contains("осталось записать"), "imported lessons ask for no roll call")

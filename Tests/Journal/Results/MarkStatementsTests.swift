@@ -43,7 +43,8 @@ import Testing
     @Test("the heads' pages send as many for five classes as for two") func heads() async throws {
         try await school.story { [self] client in
             let director = try await school.reader(school.director, client)
-            var (timetable, counts) = (School.timetable, [[Int]]())
+            var timetable = School.timetable
+            var counts = [[Int]]()
             for grades in [[8], [5, 6, 10]] {
                 for grade in grades { timetable += "\n\(grade)А,mon,2,Предмет \(grade),,\(grade)" }
                 try await school.database.transaction { [school, timetable] tx in

@@ -20,8 +20,10 @@ import Web
         let school = divided.school
         try await divided.open()
         let groups = try await divided.groups()
-        let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
-        let (other, otherClass) = (UUID.v7(), UUID.v7())
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
+        let other = UUID.v7()
+        let otherClass = UUID.v7()
         try await school.serve { client in
             let cell = "cell-\(school.masha.text)"
             let petrova = try await school.reader(divided.petrova, client)

@@ -49,7 +49,8 @@ import Testing
             #expect(try await publish() == (0, [300]))
 
             let teacher = try await school.reader(school.biologist, client)
-            let (was, cell) = ("was-\(school.masha.text)", "cell-\(school.masha.text)")
+            let was = "was-\(school.masha.text)"
+            let cell = "cell-\(school.masha.text)"
             #expect(try await teacher.post(school.lesson, ["work": "", "weight": "1", was: "", cell: "5"]).status == .seeOther)
             #expect(try await publish() == (1, [300, 400]))
             #expect(try await teacher.post(school.lesson, ["work": "Контрольная", "weight": "3", was: "5", cell: "5"]).status == .seeOther)

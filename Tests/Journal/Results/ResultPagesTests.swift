@@ -141,7 +141,8 @@ import Web
             let director = try await school.reader(school.director, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             try await give([("4", "5", "", "1"), ("3", "5", "", "1"), ("3", "н", "", "1")], teacher)
-            let (masha, egor) = ("cell-\(school.masha.text)", "cell-\(school.egor.text)")
+            let masha = "cell-\(school.masha.text)"
+            let egor = "cell-\(school.egor.text)"
             let base = ["subject": "Биология", "year": "2026", "part": "1"]
             func save(_ who: Browser, _ cells: [String: String], was: [String: String] = [:], _ more: [String: String] = [:]) async throws
                 -> Browser.Seen
@@ -220,7 +221,8 @@ import Web
             let naming = ["subject": "Биология", "from": "2026-11-02", field: school.stranger.text, "was-\(field)": ""]
             #expect(try await director.post(home + "/groups", naming).status == .seeOther)
             let teacher = try await school.reader(school.stranger, client)
-            let (own, other) = ("/journal/groups/\(groups[0].text)/results", "/journal/groups/\(groups[1].text)/results")
+            let own = "/journal/groups/\(groups[0].text)/results"
+            let other = "/journal/groups/\(groups[1].text)/results"
             let page = try await teacher.get(own + School.biology)
             Self.isWhole(page)
             #expect(page.body.contains("Агапов") && !page.body.contains("Белова"))

@@ -49,7 +49,8 @@ import Web
         let marks = (0..<Int.random(in: 1...12, using: &dice)).map { _ in
             (Int.random(in: 2...5, using: &dice), Int.random(in: 1...100, using: &dice))
         }
-        let (sum, weights) = (marks.reduce(0) { $0 + $1.0 * $1.1 }, marks.reduce(0) { $0 + $1.1 })
+        let sum = marks.reduce(0) { $0 + $1.0 * $1.1 }
+        let weights = marks.reduce(0) { $0 + $1.1 }
         let expected = 2 * sum >= 9 * weights ? "5" : 2 * sum >= 7 * weights ? "4" : 2 * sum >= 5 * weights ? "3" : "2"
         #expect(AssessmentRules().mark(Self.average(marks)) == expected)
         let shown = Self.average(marks).hundredths ?? 0
@@ -57,7 +58,8 @@ import Web
     }
 
     @Test("FM-3: too few marks, or more than half of the lessons missed, are «н/а»; both numbers are the school's") func notAssessed() {
-        let (two, three) = (Self.average([(5, 10), (5, 10)]), Self.average([(5, 10), (5, 10), (5, 10)]))
+        let two = Self.average([(5, 10), (5, 10)])
+        let three = Self.average([(5, 10), (5, 10), (5, 10)])
         var rules = AssessmentRules()
         #expect(rules.proposal(two, held: 16, missed: 0) == "н/а" && rules.proposal(three, held: 16, missed: 8) == "5")
         #expect(rules.proposal(three, held: 16, missed: 9) == "н/а")

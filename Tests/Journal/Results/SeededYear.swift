@@ -53,7 +53,8 @@ struct SeededYear: Sendable {
 
     private func enrol(in tx: borrowing Transaction) throws {
         try Directory.apply([Told(ClassChanged(classID: otherClass, schoolID: school.school, version: 1, grade: 7, letter: "А"))], in: tx)
-        let (first, last) = (try Self.day("2026-09-01"), try Self.day("2027-06-01"))
+        let first = try Self.day("2026-09-01")
+        let last = try Self.day("2027-06-01")
         for (index, (surname, id)) in pupils.sorted(by: { $0.key < $1.key }).enumerated() {
             let person = PersonChanged(
                 personID: id, version: 2, name: PersonName(surname: surname, given: "Саша", patronymic: "Ивановна"), gender: .female,
@@ -82,8 +83,10 @@ struct SeededYear: Sendable {
             4 четверть,2027-03-29,2027-05-21
             """
         #expect(try ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: tx).bad == [])
-        let (home, begin) = (school.schoolClass, try Self.day("2026-09-01"))
-        let (first, second) = (UUID.v7(), UUID.v7())
+        let home = school.schoolClass
+        let begin = try Self.day("2026-09-01")
+        let first = UUID.v7()
+        let second = UUID.v7()
         let groups = [first: ["Агапов", "Белова", "Власов"], second: ["Гусева", "Дёмин", "Жуков"]]
         for (id, title) in [(first, "1 группа"), (second, "2 группа")] {
             _ = try StudyGroups.found(id, .subgroup, title, Self.english, classes: [home], school: school.school, in: tx)

@@ -47,10 +47,11 @@ import Web
 
     @Test("Its figures are those of the pages that it leads to, every link opens, and only heads read it") func schoolDay() async throws {
         try await school.story { [school, root] client in
-            let (head, teacher) = (try await school.reader(school.director, client), try await school.reader(school.biologist, client))
-            let (home, masha, egor) = (
-                "/journal/classes/\(school.schoolClass.text)", "cell-\(school.masha.text)", "cell-\(school.egor.text)"
-            )
+            let head = try await school.reader(school.director, client)
+            let teacher = try await school.reader(school.biologist, client)
+            let home = "/journal/classes/\(school.schoolClass.text)"
+            let masha = "cell-\(school.masha.text)"
+            let egor = "cell-\(school.egor.text)"
             #expect(try await head.get("/journal/school").location == root + "/today")
             #expect(try await teacher.post(school.lesson, [masha: "4", egor: "н"]).status == .seeOther)
             let result = ["subject": "Биология", "year": "2026", "part": "1"]
@@ -100,7 +101,8 @@ import Web
     {
         try await school.story { [school, root] client in
             try await school.database.transaction { tx in
-                let (other, pupil) = (UUID.v7(), UUID.v7())
+                let other = UUID.v7()
+                let pupil = UUID.v7()
                 let parallel = ClassChanged(classID: other, schoolID: school.school, version: 1, grade: 7, letter: "А")
                 try Directory.apply([Told(parallel)], in: tx)
                 let person = PersonChanged(
@@ -115,7 +117,8 @@ import Web
                 let imported = try ImportTimetable(table: week).run(school: school.school, at: School.noon, in: tx)
                 #expect(imported.bad == [])
             }
-            let (head, teacher) = (try await school.reader(school.director, client), try await school.reader(school.biologist, client))
+            let head = try await school.reader(school.director, client)
+            let teacher = try await school.reader(school.biologist, client)
             #expect(try await Self.text(head, root + "/today").contains("7 «А» Биология: ещё не выставляли"))
             #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "4"]).status == .seeOther)
             let page = try await Self.text(head, root + "/today")
@@ -156,7 +159,8 @@ import Web
         try await divided.plan()
         let school = divided.school
         try await school.serve { client in
-            let (head, root) = (try await school.reader(school.director, client), "/journal/schools/\(school.school.text)")
+            let head = try await school.reader(school.director, client)
+            let root = "/journal/schools/\(school.school.text)"
             func found(_ typed: String) async throws -> [String] {
                 let page = try await Self.text(head, root + "/search?q=" + typed.percentEncoded)
                 return page.matches(of: /<span><b>([^<]+)<\/b>/).map { String($0.output.1) }
@@ -219,7 +223,8 @@ import Web
             let presence = ClassPresence(known, pupils, at: time)
             #expect(presence.isMuchIll == isMuch && presence.here == all - ill)
             let drawing = SeatDrawing([presence], largest: all)
-            let (dots, rings) = (drawing.dots.split(separator: "M").count, drawing.rings.split(separator: "M").count)
+            let dots = drawing.dots.split(separator: "M").count
+            let rings = drawing.rings.split(separator: "M").count
             #expect(dots == all - ill && rings == ill)
         }
     }

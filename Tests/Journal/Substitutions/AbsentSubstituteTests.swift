@@ -33,7 +33,8 @@ import Web
             let first = try await absent(divided.ivanova, on: "2026-11-25", deputy)
             let field = try #require(first.fields.first)
             #expect(try await deputy.post(first.page, [field: "teacher-\(school.stranger.text)"]).status == .seeOther)
-            let (board, hours) = ("\(root)/substitutions?day=2026-11-25", "\(root)/substitution-hours?month=2026-11-01")
+            let board = "\(root)/substitutions?day=2026-11-25"
+            let hours = "\(root)/substitution-hours?month=2026-11-01"
             #expect(try await deputy.get(hours).body.contains("Чужих"))
             #expect(try await !deputy.get(board).body.contains(/без замены|нужна замена|замена не назначена/))
 

@@ -14,7 +14,9 @@ import Web
 
 @Suite("Hours of substitution") struct SubstitutionHoursTests {
     @Test("LS-13: 14 lessons, 9 replaced, 3 joined, 2 cancelled: 12 hours to others, the plan is short by 2") func example() throws {
-        let (ivanova, petrova, sidorova) = (UUID.v7(), UUID.v7(), UUID.v7())
+        let ivanova = UUID.v7()
+        let petrova = UUID.v7()
+        let sidorova = UUID.v7()
         let monday = try #require(Day("2026-12-21"))
         let changes = (0..<14).map { index -> LessonChange in
             let place = LessonChange.Place(day: monday + index / 5, number: index % 5 + 1)
@@ -35,7 +37,9 @@ import Web
     }
 
     @Test("LS-6: of several teachers only the one who is ill is replaced, or the others do it without him") func several() throws {
-        let (ill, colleague, other) = (UUID.v7(), UUID.v7(), UUID.v7())
+        let ill = UUID.v7()
+        let colleague = UUID.v7()
+        let other = UUID.v7()
         let place = LessonChange.Place(day: try #require(Day("2026-12-21")), number: 2)
         let was = LessonChange.Content(subject: "Труд", teachers: [ill, colleague], rooms: [])
         var change = LessonChange(lesson: .v7(), group: .v7(), home: place, held: place, was: was, now: was)
@@ -56,7 +60,8 @@ import Web
     }
 
     @Test("Two classes that learn together are one hour, in a room or in none") func together() throws {
-        let (absent, substitute) = (UUID.v7(), UUID.v7())
+        let absent = UUID.v7()
+        let substitute = UUID.v7()
         let place = LessonChange.Place(day: try #require(Day("2026-12-21")), number: 2)
         for rooms in [["Зал"], []] {
             let was = LessonChange.Content(subject: "Физкультура", teachers: [absent], rooms: rooms)
@@ -208,7 +213,8 @@ import Web
         try await story { [self, school, root, divided] client in
             let deputy = try await school.reader(school.director, client)
             let friday = try #require(Day("2026-11-27"))
-            let (biology, history) = (3, 4)
+            let biology = 3
+            let history = 4
             let lesson = { (number: Int) in LessonKey(classID: school.schoolClass, day: friday, number: number).lessonID }
             let change = "\(root)/substitutions/2026-11-27/\(lesson(biology).text)"
             let teacher = try await school.reader(school.biologist, client)

@@ -83,7 +83,8 @@ import Web
     func brother() async throws {
         try await palace.open()
         try await palace.activate(school.egor, number: "4702118635")
-        let (father, kids) = (UUID.v7(), [school.masha, school.egor])
+        let father = UUID.v7()
+        let kids = [school.masha, school.egor]
         let grants = kids.map { Guardianship(childID: $0, topics: Topic.allCases, isPrimary: true, until: nil) }
         let rights = Told(RightsChanged(personID: father, version: 1, roles: [], children: grants, ended: false))
         try await school.database.transaction { try Directory.apply([rights], in: $0) }
@@ -198,7 +199,8 @@ import Web
         try await palace.activate()
         try await school.database.execute("update organisation set address = 'Набережная, 7'")
         try await on("2026-09-01") { [self] mother, head in
-            let (id, now) = (try await confirmed(mother, head, agreed: "1000"), try Palace.noon("2026-09-01"))
+            let id = try await confirmed(mother, head, agreed: "1000")
+            let now = try Palace.noon("2026-09-01")
             expect(try await mother.get(card(id)), ["резервируются", sum(482_637), sum(100_000)], without: ["/consent"])
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: now)
             let question = [sum(149_304), "8\u{a0}сентября"]

@@ -254,7 +254,8 @@ import Web
                 #expect(try await mother.post("\(card(id))/refusal").location == "\(card(id))?done=\(done)")
             }
             #expect(try await stays() == ["2026-09-01 2026-11-30"])
-            let (ended, prolongation) = (try await ledger.request(id), try await ledger.request(next))
+            let ended = try await ledger.request(id)
+            let prolongation = try await ledger.request(next)
             #expect(ended.endsOn?.iso == "2026-11-30" && !ended.isWithdrawn && prolongation.isWithdrawn)
             #expect(try await ledger.published(EnrolmentChanged.self, about: id).last?.until.iso == "2026-11-30")
             #expect(try await mother.post(palace.applying, palace.form()).body.contains("уже есть договор"))
@@ -303,14 +304,16 @@ import Web
         }
         let id = try await school.database.rows("select id from study_contract where group_id = \(second)", as: UUID.self)[0]
         try await on("2026-11-20") { [self] _, head in
-            let (all, group) = (try await head.get(palace.book), "group=\(second.text)")
+            let all = try await head.get(palace.book)
+            let group = "group=\(second.text)"
             Palace.isWhole(all)
             #expect(all.body.contains("\(palace.book)?\(group)") && all.body.contains("Продлить 31") && !all.body.contains("Многих"))
             let whole = try await head.get(palace.book, accept: "application/json").body
             #expect(whole.contains("Одинокова") && whole.contains("Многих"))
             let one = try await head.get("\(palace.book)?\(group)").body
             #expect(one.contains("Одинокова") && !one.contains("Многих") && !one.contains("Продлить 31"))
-            let (prolongation, ending) = ("\(palace.book)/prolongation?\(group)", "\(palace.book)/\(id.text)/end?\(group)")
+            let prolongation = "\(palace.book)/prolongation?\(group)"
+            let ending = "\(palace.book)/\(id.text)/end?\(group)"
             #expect(one.contains(prolongation) && one.contains(ending))
             #expect(try await head.post(ending, ["reason": "Переезд"]).location == "\(palace.book)?done=closed&\(group)")
             let none = "\(palace.book)?prolonged=0&full=0&\(group)"
@@ -342,7 +345,9 @@ import Web
         try await ledger.open()
         try await palace.activate()
         try await ledger.setTerms(programmes: 1)
-        let (chess, group, running) = (UUID.v7(), UUID.v7(), UUID.v7())
+        let chess = UUID.v7()
+        let group = UUID.v7()
+        let running = UUID.v7()
         try await school.database.transaction { [palace] tx in
             try tx.execute("update programme set payment = 'free', price = 0")
             try tx.execute(
@@ -386,7 +391,8 @@ import Web
             from generate_series(1, 31) n
             """)
         try await on("2026-11-20") { [self] _, head in
-            let (first, second) = (try await head.get(palace.desk).body, try await head.get("\(palace.desk)?page=9").body)
+            let first = try await head.get(palace.desk).body
+            let second = try await head.get("\(palace.desk)?page=9").body
             #expect(first.contains("№30!") && !first.contains("№31!") && first.contains("?page=2"))
             #expect(second.contains("№31!") && !second.contains("№30!"))
             let all = try await head.get("\(palace.desk).json", accept: "application/json").body

@@ -19,7 +19,8 @@ import Testing
             ("2027-05-31", "2027-06-30"), ("2027-03-01", "2027-03-31"),
         ])
     func month(last: String, until: String) throws {
-        let (ends, closes) = (try Self.day(last), try Self.day(until))
+        let ends = try Self.day(last)
+        let closes = try Self.day(until)
         let term = StudyTerm(starts: ends - 10, ends: ends)
         #expect(term.ratedUntil == closes)
         #expect(term.mayRate(on: ends) && term.mayRate(on: closes))
@@ -148,9 +149,12 @@ import Testing
     @Test("SE-14 to SE-18, D-07, CE-7, CE-10: states, places and days of study are those of the model", arguments: Seeds.of(0..<12))
     func anyOrder(seed: Int) async throws {
         let palace = Palace(places: World.places)
-        let (database, outbox, ledger) = (palace.school.database, palace.school.outbox, LedgerDouble(palace: palace))
+        let database = palace.school.database
+        let outbox = palace.school.outbox
+        let ledger = LedgerDouble(palace: palace)
         try await ledger.open()
-        let (begin, end) = (try #require(Day("2026-09-01")), try #require(Day("2027-05-31")))
+        let begin = try #require(Day("2026-09-01"))
+        let end = try #require(Day("2027-05-31"))
         let newYear = try #require(Day("2027-01-01"))
         var dice = SeededGenerator(seed: seed)
         let children = (0..<5).map { _ in dice.uuid() }
@@ -219,7 +223,8 @@ import Testing
         let others = world.contracts.indices.filter { !world.contracts[$0].isHeld }
         guard let index = waiting.randomElement(using: &dice) ?? others.randomElement(using: &dice) else { return }
         let state = [FundingState.reserved, .reserved, .reserved, .needsConsent, .needsConsent, .refused][dice.below(6)]
-        let (request, now) = (try await ledger.request(world.contracts[index].id), try Palace.noon(world.today.iso))
+        let request = try await ledger.request(world.contracts[index].id)
+        let now = try Palace.noon(world.today.iso)
         world.contracts[index].answers += 1
         let version = world.contracts[index].answers
         try await ledger.answer(request, state, refusal: state == .refused ? .cap : nil, version: version, at: now)

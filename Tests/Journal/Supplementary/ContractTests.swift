@@ -103,7 +103,8 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
             #expect(try await mother.post(settings, palace.form(["presence": "name"])).status == .seeOther)
-            let (head, stranger) = (try await school.reader(palace.head, client), try await school.reader(palace.otherHead, client))
+            let head = try await school.reader(palace.head, client)
+            let stranger = try await school.reader(palace.otherHead, client)
             let application = try await newest("study_application")
             #expect(try await stranger.get(palace.desk).status == .notFound)
             let own = "/journal/schools/\(palace.other.text)/applications"

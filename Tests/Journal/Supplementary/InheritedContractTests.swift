@@ -20,17 +20,22 @@ private let before = JournalService.migrations.map { series in
     @Test("contracts that run go on, and those of a certificate are asked for once, from the next month, without a parents' part")
     func migrated() async throws {
         let palace = Palace()
-        let (database, ledger) = (palace.school.database, LedgerDouble(palace: palace))
+        let database = palace.school.database
+        let ledger = LedgerDouble(palace: palace)
         try await palace.open()
         let today = SchoolZone.moscow.day(of: Date())
         let nextMonth = ContractPrice.lastDay(ofMonth: today) + 1
         // In December a contract that reaches the next month is a prolongation.
-        let (first, last) = (
-            try #require(Day(year: nextMonth.year, month: 1, day: 1)), try #require(Day(year: nextMonth.year, month: 12, day: 31))
-        )
-        let (running, uncertified, closed, ending, paid) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let first = try #require(Day(year: nextMonth.year, month: 1, day: 1))
+        let last = try #require(Day(year: nextMonth.year, month: 12, day: 31))
+        let running = UUID.v7()
+        let uncertified = UUID.v7()
+        let closed = UUID.v7()
+        let ending = UUID.v7()
+        let paid = UUID.v7()
         try await database.transaction { tx in
-            let (programme, group) = (UUID.v7(), UUID.v7())
+            let programme = UUID.v7()
+            let group = UUID.v7()
             try tx.execute("update programme set price = 1080000")
             try tx.execute("update programme_group set starts_on = \(first - 365), ends_on = \(last)")
             try tx.execute(
@@ -78,7 +83,9 @@ private let before = JournalService.migrations.map { series in
     @Test("what an earlier version stores after the migration goes on too, and is paid from the month in which the nominal is set")
     func latecomers() async throws {
         let palace = Palace()
-        let (school, ledger, contract) = (palace.school, LedgerDouble(palace: palace), UUID.v7())
+        let school = palace.school
+        let ledger = LedgerDouble(palace: palace)
+        let contract = UUID.v7()
         try await Migrations.apply(JournalService.migrations, to: school.database)
         try await palace.open()
         let made = try Palace.noon("2026-09-10")

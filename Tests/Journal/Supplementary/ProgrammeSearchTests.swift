@@ -70,7 +70,9 @@ import Testing
             }
             all.append(Taught(programme: programme, words: words, organisation: organisation, groups: groups))
         }
-        let (told, known, taught) = (schools, organisations, all)
+        let told = schools
+        let known = organisations
+        let taught = all
         try await database.transaction { tx in
             try Directory.apply(told.map { Told($0) }, in: tx)
             for organisation in known { try organisation.save(in: tx) }
@@ -188,7 +190,8 @@ import Testing
     }
 
     @Test("words find a programme by its organisation's name as well", .database(JournalService.migrations)) func names() async throws {
-        let (database, school) = (TestDatabase.current.database, UUID.v7())
+        let database = TestDatabase.current.database
+        let school = UUID.v7()
         try await teach(school, database)
         let today = try #require(Day("2026-11-20"))
         for (words, count) in [("маяк", 1), ("робототехнику в Маяке", 1), ("робототехника маяк", 1), ("маяк шахматы", 0), ("!", 1)] {
@@ -250,7 +253,8 @@ import Testing
             ("2027-02-28", "2020-02-29", 6),
             ("2027-03-01", "2020-02-29", 7),
         ] {
-            let (today, birthday) = (try #require(Day(day)), try #require(Day(born)))
+            let today = try #require(Day(day))
+            let birthday = try #require(Day(born))
             #expect(Programme.age(on: today, born: birthday) == age, "\(day)")
         }
     }

@@ -158,7 +158,8 @@ import Web
             func allSay(_ text: String, _ pages: [String] = ["/journal/programmes", "/journal/organisations"]) async throws {
                 for page in pages { #expect(try await mother.get(page).body.contains(text), "\(page): \(text)") }
             }
-            let (near, list) = (school.school.text, "/journal/programmes?child=\(school.masha.text)")
+            let near = school.school.text
+            let list = "/journal/programmes?child=\(school.masha.text)"
             #expect(try await save("ул. Набережная, д. 9, кв. 4") == list)
             try await allSay("ул. Набережная, д. 9, кв. 4 (рядом: ")
             try await allSay("0 км")

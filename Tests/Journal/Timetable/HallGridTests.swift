@@ -167,7 +167,8 @@ extension FileTimetable {
     }
 
     @Test("A day that stands twice does not divide the class in silence") func repeatedDay() throws {
-        let (usual, changed) = ("Среда\n№;5А;5Б\n1;Химия;Право", "Замены на среду\n№;5А;5В\n1;Этика;Хор\n2;Логика;")
+        let usual = "Среда\n№;5А;5Б\n1;Химия;Право"
+        let changed = "Замены на среду\n№;5А;5В\n1;Этика;Хор\n2;Логика;"
         let file = try read(usual + "\n" + changed)
         #expect(file.told == ["5А 3/1 Химия", "5Б 3/1 Право", "5В 3/1 Хор"])
         for words in ["Этика", "Логика", "A table above has this day"] { #expect(file.said.contains(words), "\(words)") }

@@ -33,7 +33,8 @@ import Testing
     }
 
     @Test("a period does not reach to a term of the next century, and never ends before it begins") func periods() throws {
-        let (today, far) = (try #require(Day("2026-11-20")), try #require(Day("2199-09-01")))
+        let today = try #require(Day("2026-11-20"))
+        let far = try #require(Day("2199-09-01"))
         let terms: [SchoolCalendar.Term] = [
             .init(name: "1", starts: today, ends: today + 10), .init(name: "2", starts: today, ends: today + 30),
             .init(name: "3", starts: far, ends: far + 30),

@@ -72,7 +72,8 @@ import Web
             _ = try await school.take(try FileTimetable(Data(list.utf8)), from: try #require(Day("2026-11-23")))
             #expect(try await school.database.rows("select count(*) from timetable_line where subject = 'Труд'", as: Int.self) == [2])
         }
-        let (timetable, tuesday) = (try await school.timetable(), try #require(Day("2026-11-24")))
+        let timetable = try await school.timetable()
+        let tuesday = try #require(Day("2026-11-24"))
         for one in classes.values { #expect(timetable.slots(of: one, on: tuesday).count == 2) }
     }
 

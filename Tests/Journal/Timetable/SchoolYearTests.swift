@@ -39,7 +39,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         func bell(_ hour: Int) throws -> SchoolBells.Bell {
             .init(starts: try #require(TimeOfDay(hour: hour, minute: 0)), ends: try #require(TimeOfDay(hour: hour, minute: 45)))
         }
-        let (early, late) = (UUID.v7(), UUID.v7())
+        let early = UUID.v7()
+        let late = UUID.v7()
         let bells = SchoolBells(
             plans: [.init(): [1: try bell(8)], .init(shift: 1, weekday: 1): [1: try bell(9)], .init(shift: 2): [1: try bell(14)]],
             shifts: [late: 2])
@@ -148,7 +149,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 try await school.database.rows("select name || ' ' || ends_on from term order by starts_on", as: String.self)
             }
             let header = "Четверть;Начало;Окончание\n1 четверть;01.09.2026;25.10.2026\n"
-            let (wrong, right) = ("2 четверть;20.10.2026;28.12.2026\n", "2 четверть;02.11.2026;28.12.2026\n")
+            let wrong = "2 четверть;20.10.2026;28.12.2026\n"
+            let right = "2 четверть;02.11.2026;28.12.2026\n"
             let known = try await terms()
             let overlapping = try await bring("term-lists", header + wrong)
             let refused = try await deputy.get(overlapping).body

@@ -100,7 +100,8 @@ import Web
     @Test("Every bell has its row on the page, and bells of an unreadable variant replace no others") func bells() async throws {
         try await school.story { [self] client in
             let deputy = try await school.reader(school.director, client)
-            let (year, form) = ("\(root)/school-year", ["shift": "2", "weekday": "0", "from-12": "19-00", "to-12": "19.40"])
+            let year = "\(root)/school-year"
+            let form = ["shift": "2", "weekday": "0", "from-12": "19-00", "to-12": "19.40"]
             #expect(try await deputy.post("\(year)/bells", form).status == .seeOther)
             #expect(try await deputy.post("\(year)/bells", ["shift": "2", "weekday": "0", "variant": "короткие"]).status == .badRequest)
             #expect(try await deputy.get("\(year)?shift=2").body.contains("name=\"to-12\" type=\"time\" value=\"19:40\""))

@@ -33,8 +33,15 @@ import Testing
 
     @Test("after a change of any of its tables it says what the tables say") func followsEverySource() async throws {
         try await divided.open()
-        let (id, schoolClass, teacher) = (school.school, school.schoolClass, school.stranger)
-        let (variant, club, course, offer, programme, group) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        let id = school.school
+        let schoolClass = school.schoolClass
+        let teacher = school.stranger
+        let variant = UUID.v7()
+        let club = UUID.v7()
+        let course = UUID.v7()
+        let offer = UUID.v7()
+        let programme = UUID.v7()
+        let group = UUID.v7()
         let times = JSON(try #require(WeeklyTime.read("ср 15:00–15:45")))
         for statement: SQL in [
             "insert into organisation (id) values (\(id))",

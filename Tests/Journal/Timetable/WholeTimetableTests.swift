@@ -134,7 +134,8 @@ extension School {
         let names = Dictionary(grouping: map.rows, by: { $0["kind"] }).mapValues { rows in
             Dictionary(rows.map { ($0["reference"], $0["name"]) }, uniquingKeysWith: { $1 })
         }
-        let (ofClasses, ofTeachers) = (try #require(names["class"]), try #require(names["teacher"]))
+        let ofClasses = try #require(names["class"])
+        let ofTeachers = try #require(names["teacher"])
         let data = try Data(contentsOf: root.appendingPathComponent("deploy/demo/data/timetables/xhstt-ES-SS-08.xml"))
         try await school.open()
         try await school.grow(Array(ofClasses.values), staff: Array(ofTeachers.values))
@@ -231,7 +232,8 @@ struct OutsideTimetableTests {
     @Test("TI-1: on the page all of a school's file is taken, and what is broken in it is listed by name") func page() async throws {
         let broken = "1,,когда-то,08:15,8 б,Физика,T21,\n2,,mon,08:15,8 б,,T21,\n3,,mon,08:15,,Музика,T21,\n"
         let whole = try data("lom-2007.csv")
-        let (file, table) = (try FileTimetable(whole), try NamedRows(text: String(decoding: whole, as: UTF8.self)))
+        let file = try FileTimetable(whole)
+        let table = try NamedRows(text: String(decoding: whole, as: UTF8.self))
         try await school.open()
         try await school.grow(Set(file.lessons.flatMap(\.classes)), staff: Array(hours(table).keys))
         try await school.serve { [school] client in

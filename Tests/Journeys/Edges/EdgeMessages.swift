@@ -22,7 +22,8 @@ struct EdgeMessages {
 
     /// - Returns: how many were taken.
     func send(to hearings: [Hearing], _ edges: inout EdgeValues) async throws -> Int {
-        var (taken, version) = (0, 1000)
+        var taken = 0
+        var version = 1000
         for hearing in hearings {
             for subscription in hearing.subscriptions where edges.goTo(subscription.name) {
                 let type = EventCatalogue.all.first { $0.name == subscription.name }

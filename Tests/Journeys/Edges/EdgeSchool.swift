@@ -24,7 +24,8 @@ struct EdgeSchool: Sendable {
     private var cookies: [String: String] = [:]
 
     mutating func settle(in database: Database) async throws {
-        let (world, staff) = (world, staff)
+        let world = world
+        let staff = staff
         try await world.settle(in: database)
         try await database.transaction { tx in
             let roles = Role.ofSchools.map {
@@ -47,7 +48,9 @@ struct EdgeSchool: Sendable {
             try Directory.apply([Told(school)], in: tx)
         }
         // Signed for a day ahead: a walk with all edges takes longer than a token lives.
-        let (keys, key, later) = (JWTKeyCollection(), JWKIdentifier(string: world.keyID.text), Date() + 86_400)
+        let keys = JWTKeyCollection()
+        let key = JWKIdentifier(string: world.keyID.text)
+        let later = Date() + 86_400
         await keys.add(ecdsa: world.key, kid: key)
         let tokens = [
             "staff": SessionToken(person: staff, session: .v7(), rights: 1, name: "Анна", now: later),
@@ -88,7 +91,8 @@ struct EdgeSchool: Sendable {
     // MARK: What each service needs beside
 
     func employ(in database: Database) async throws {
-        let (world, staff) = (world, staff)
+        let world = world
+        let staff = staff
         try await database.transaction { tx in
             try tx.execute(
                 "insert into person (id, kind, surname, given_name, gender, accent) values (\(staff), 'staff', 'Краева', 'Анна', 'female', 'sea')"
@@ -106,7 +110,9 @@ struct EdgeSchool: Sendable {
 
     /// The groups of the directory, of which Journal is the owner; and a term around today, with a lesson on every day.
     func teach(in database: Database) async throws {
-        let (world, staff, today) = (world, staff, today)
+        let world = world
+        let staff = staff
+        let today = today
         try await database.transaction { tx in
             for group in world.groups {
                 try tx.execute(
@@ -155,7 +161,9 @@ struct EdgeSchool: Sendable {
 
     /// A till, a lunch for today, and what older versions took into a menu: prices that cannot be added, figures that are none.
     mutating func cook(in database: Database) async throws {
-        let (school, staff, today) = (world.school, staff, today)
+        let school = world.school
+        let staff = staff
+        let today = today
         let key = try await database.transaction { tx -> String in
             let outbox = Outbox(service: "canteen")
             func lunch(_ price: Money, _ figure: Double) -> DraftMeal {

@@ -73,7 +73,8 @@ import Web
         var settled = EdgeSchool()
         try await settled.settle(in: database)
         try await fill(&settled, database)
-        let (school, parts) = (settled, try await S.parts(database: database))
+        let school = settled
+        let parts = try await S.parts(database: database)
         try await Application(router: try S.router(parts)).test(.router) { client in
             var walk = try EdgeWalk(S.routes(parts), client, school)
             try await walk.findPages()

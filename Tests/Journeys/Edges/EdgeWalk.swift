@@ -221,7 +221,10 @@ struct EdgeWalk {
         var fields = school.head(of: request.reader)
         let body = try request.body()
         fields[.contentType] = body?.type
-        let (client, head, asked, began) = (client, fields, Asked(), ContinuousClock.now)
+        let client = client
+        let head = fields
+        let asked = Asked()
+        let began = ContinuousClock.now
         let said = "\(request.reader) sends \(request.key), \(what) (seed \(edges.seed))"
         let hear: @Sendable (String) -> Void = { name in asked.names.withLock { _ = $0.insert(name) } }
         let response = try await Underway.$work.withValue(said) {
@@ -230,7 +233,8 @@ struct EdgeWalk {
             }
         }
         sent += 1
-        let (status, took) = (response.status.code, ContinuousClock.now - began)
+        let status = response.status.code
+        let took = ContinuousClock.now - began
         if status == 500 || took > Self.longest, faults.insert(request.key + what.prefix { $0 != "=" }).inserted {
             Issue.record("\(said): \(status) after \(took)")
         }

@@ -56,7 +56,9 @@ import Testing
         try await walk(JournalService.self, files) { school, database in
             school.things = try await World.OfJournal.settle(school.world, in: database)
             try await school.teach(in: database)
-            let (quiz, staff, others) = (UUID(), school.staff, school.things)
+            let quiz = UUID()
+            let staff = school.staff
+            let others = school.things
             _ = try await database.execute("insert into quiz (id, title, made_by, made_at) values (\(quiz), 'Тест', \(staff), now())")
             school.things = { others($0).merging(["quiz": quiz]) { $1 } }
         }

@@ -125,7 +125,8 @@ private struct Storm {
         let states = try await canteen.database.rows("select id, state from sale", as: UUID.self, String.self)
         let open = try await canteen.database.rows(
             "select sale_id, kind from sale_difference where \(SaleDifference.isOpen)", as: UUID.self, String.self)
-        let (charged, unknown) = (Set(posted.map(\.0)), Set(open.filter { $0.1 == "unknownSale" }.map(\.0)))
+        let charged = Set(posted.map(\.0))
+        let unknown = Set(open.filter { $0.1 == "unknownSale" }.map(\.0))
         let completed = Set(states.filter { $0.1 == "completed" }.map(\.0))
         #expect(charged.count == posted.count, "a sale is paid once")
         #expect(completed.subtracting(charged).isEmpty, "what was sold is paid")
@@ -148,7 +149,10 @@ private struct Storm {
         let sale = sales[dice.chance(75) ? sales.count - 1 : dice.below(sales.count)]
         // The dice say whether the charge comes too late, not the speed of the machine.
         let now = Date() + (dice.chance(15) ? -5 : 300)
-        let (isOffline, age, prices, outbox) = (dice.chance(30), Double(dice.below(60)), buffet.prices.id, canteen.outbox)
+        let isOffline = dice.chance(30)
+        let age = Double(dice.below(60))
+        let prices = buffet.prices.id
+        let outbox = canteen.outbox
         try await canteen.database.transaction { tx in
             if isOffline {
                 _ = try SettleSale(sale: sale, prices: prices).run(now: now, in: tx, outbox: outbox)
@@ -206,7 +210,8 @@ private struct Storm {
 
     /// - Returns: false when it has to wait.
     private func deliver(_ message: Message) async throws -> Bool {
-        let (canteen, ledger) = (canteen, ledger)
+        let canteen = canteen
+        let ledger = ledger
         switch message.type {
         case ChargesQueried.name:
             let query = try Envelope.decode(message.body, as: ChargesQueried.self, with: EventCoding.decoder).event

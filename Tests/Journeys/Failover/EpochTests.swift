@@ -136,7 +136,9 @@ import Testing
 
     /// Journal keeps Ledger's answers only about contracts that it has.
     private static func makeContract(of answer: FundingChanged, in tx: borrowing Transaction) throws {
-        let (id, organisation, day) = (answer.contractID, answer.organisationID, Day(daysSince1970: 20_000))
+        let id = answer.contractID
+        let organisation = answer.organisationID
+        let day = Day(daysSince1970: 20_000)
         try tx.execute("insert into organisation (id) values (\(organisation))")
         try tx.execute(
             """

@@ -90,7 +90,8 @@ import Testing
     @Test("Ledger loses two charges and an allowance: the till follows its books, and the sales are charged again")
     func ledgerGoesBack() async throws {
         try await SixServices.with(hears: { Self.queues.contains($0) }) { six in
-            let (ledger, canteen) = (six.member("ledger"), six.member("canteen").database)
+            let ledger = six.member("ledger")
+            let canteen = six.member("canteen").database
             try await open(six)
             let watch = try await watch(LedgerService.self, six)
             try await sell(six, inFeed: 1)
@@ -122,7 +123,8 @@ import Testing
     func bothGoBack() async throws {
         try await SixServices.with(hears: { Self.queues.contains($0) }) { six in
             try await open(six)
-            let (ledgerWatch, canteenWatch) = (try await watch(LedgerService.self, six), try await watch(CanteenService.self, six))
+            let ledgerWatch = try await watch(LedgerService.self, six)
+            let canteenWatch = try await watch(CanteenService.self, six)
             try await sell(six, inFeed: 1)
             let canteenBefore = try await snapshot("canteen", six)
             try await sell(six, inFeed: 2)

@@ -189,7 +189,8 @@ struct MonthSchool: Sendable {
                 item: junior, name: "Булочка", title: "Булочка", group: "Выпечка", price: Money(kopecks: Self.prices.bun), meal: nil,
                 parts: []),
         ]
-        let (list, start) = (PriceList(school: id, day: day, items: items), SchoolZone.moscow.start(of: day))
+        let list = PriceList(school: id, day: day, items: items)
+        let start = SchoolZone.moscow.start(of: day)
         let sale = SellGoods(
             saleID: .v7(), school: id, till: nil, buyer: .person(id(pupil)),
             basket: Basket(lines: items.prefix(withBun ? 2 : 1).map { Basket.Line(item: $0.item, quantity: 1) }), kind: .personal,

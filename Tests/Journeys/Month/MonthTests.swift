@@ -29,7 +29,8 @@ import Testing
                 try await school.confirm(.lunch, of: [.disabled, .poor], in: school.senior, on: day)
             }
             school.setClock(School.november(1))
-            let (accountant, director) = (readers.accountant, readers.director)
+            let accountant = readers.accountant
+            let director = readers.director
             let alias = try await Self.listedChild(school, accountant)
             let struck = [
                 "month": "2026-10", "child": alias, "from": "16.10.2026", "until": "20.10.2026", "reason": "Санаторий",
@@ -101,7 +102,8 @@ import Testing
     @Test("SM-12, ID-33: what would make the papers wrong is listed, and each reader finds only his own")
     func beforeClosing() async throws {
         try await School.run { school, readers in
-            let (first, second) = (School.october(1), School.october(2))
+            let first = School.october(1)
+            let second = School.october(2)
             for day in [first, second] {
                 school.setClock(day)
                 try await school.confirm(.lunch, of: [.disabled, .paying], in: school.senior, on: day)
@@ -137,7 +139,8 @@ import Testing
                     "unclaimed Котова Анна: 2 октября", "unconfirmed 2 «А»: 1 октября",
                 ])
 
-            let (own, other) = ("month=2026-10&class=\(school.junior.text)", "month=2026-10&class=\(school.senior.text)")
+            let own = "month=2026-10&class=\(school.junior.text)"
+            let other = "month=2026-10&class=\(school.senior.text)"
             let ofSchool =
                 ["month/checks", "month/steps", "month/agreement", "meal-sheets"].map {
                     school.canteen("\($0)?month=2026-10")
@@ -198,7 +201,9 @@ import Testing
                 #expect(seen.status == .unprocessableContent, "\(form)")
                 return seen.body
             }
-            let (closing, striking, rate) = (school.ledger("month/closing"), school.canteen("compensation/striking"), Int64(16_804))
+            let closing = school.ledger("month/closing")
+            let striking = school.canteen("compensation/striking")
+            let rate = Int64(16_804)
             school.setClock(School.october(31), hour: 23)
             let eaten = try await school.sell(lunchFor: School.prices.lunch, to: .atHome, on: School.october(5))
             #expect(try await compensation("2026-10") == 16 * rate)
@@ -244,7 +249,9 @@ import Testing
     func compensatedChild() async throws {
         try await School.run { school, readers in
             school.setClock(School.november(1))
-            let (accountant, child, list) = (readers.accountant, school.id(.atHome).text, school.canteen("compensation?month=2026-10"))
+            let accountant = readers.accountant
+            let child = school.id(.atHome).text
+            let list = school.canteen("compensation?month=2026-10")
             let alias = try await Self.listedChild(school, accountant)
             #expect(try await Self.listedChild(school, readers.director) == child)
             for (id, opens) in [(child, true), (alias, false)] {

@@ -140,7 +140,8 @@ private struct MonthStory {
     }
 
     private mutating func sell(to pupil: Pupil, on day: Day) async throws {
-        let (price, withBun) = (Self.lunch(of: pupil, on: day), dice.chance(50))
+        let price = Self.lunch(of: pupil, on: day)
+        let withBun = dice.chance(50)
         let id = try await school.sell(lunchFor: price, withBun: withBun, to: pupil, on: day)
         note(id, pupil, day, meal: price, bun: withBun ? MonthSchool.prices.bun : 0)
     }
@@ -156,7 +157,8 @@ private struct MonthStory {
     /// A reversal, or a refund of all or a part: the bun's price comes back first, and the budget's part last.
     private mutating func giveBack() async throws {
         guard let place = sales.indices.filter({ sales[$0].meal > 0 }).randomElement(using: &dice) else { return }
-        let (before, way) = (sales[place], dice.below(3))
+        let before = sales[place]
+        let way = dice.below(3)
         let whole = before.meal + before.bun
         let back = way == 0 ? Int64.random(in: 1...whole, using: &dice) : whole
         if way == 1 { try await school.undo(before.id) } else { try await school.refund(back, of: before.id, to: before.pupil) }
@@ -208,7 +210,8 @@ private struct MonthStory {
             #expect(behind.reduce(0) { $0 + $1.amount } == row.amount && behind.reduce(0) { $0 + $1.childDays } == row.childDays)
         }
 
-        let (id, shown) = (school.id, try #require(Month(month)))
+        let id = school.id
+        let shown = try #require(Month(month))
         let act = try await school.site.ledger.database.read { try $0.supplierAct(of: id, month: shown) }
         let buffet = lines.filter { $0.month == month }.reduce(0) { $0 + $1.change.bun }
         #expect([act.budget.kopecks, act.total.kopecks] == [total[1], total[1] + total[2] + buffet], "\(month)")

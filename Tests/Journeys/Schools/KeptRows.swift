@@ -46,7 +46,8 @@ struct KeptRows: Sendable {
 
     /// Where identifiers begin.
     static func places(in bytes: [UInt8]) -> [Int] {
-        var (found, at) = ([Int](), 0)
+        var found = [Int]()
+        var at = 0
         let dash = UInt8(ascii: "-")
         while at + 36 <= bytes.count {
             if bytes[at + 8] == dash, bytes[at + 13] == dash, bytes[at + 18] == dash, bytes[at + 23] == dash,

@@ -40,9 +40,9 @@ struct NeighbourSchools: Sendable {
         try await own.settle(in: database)
         try await fill(&own, database)
         func identifiers(_ rows: Set<String>) -> Set<String> { Set(rows.flatMap(KeptRows.identifiers(in:))) }
-        let (common, first, second) = (
-            identifiers(ofAll), identifiers(theirs), identifiers(try await kept.everything().subtracting(theirs))
-        )
+        let common = identifiers(ofAll)
+        let first = identifiers(theirs)
+        let second = identifiers(try await kept.everything().subtracting(theirs))
         foreign = first.subtracting(second).subtracting(common).union([goneTeacher.text, gonePupil.text, endedClass.text])
         domestic = second.subtracting(first).subtracting([own.staff.text])
         try await end(in: database)
@@ -64,7 +64,9 @@ struct NeighbourSchools: Sendable {
     }
 
     private func end(in database: Database) async throws {
-        let (this, here, there) = (self, own.world, other.world)
+        let this = self
+        let here = own.world
+        let there = other.world
         try await database.transaction { tx in
             for (version, world) in [(Int64(1), here), (2, there)] {
                 let roles = [RoleHeld(schoolID: world.school, role: .subjectTeacher)]
@@ -87,7 +89,9 @@ struct NeighbourSchools: Sendable {
 
     /// The same ends in Identity's own tables.
     func endAtIdentity(in database: Database) async throws {
-        let (this, here, there) = (self, own.world, other.world)
+        let this = self
+        let here = own.world
+        let there = other.world
         try await database.transaction { tx in
             try tx.execute(
                 """
@@ -113,7 +117,8 @@ struct NeighbourSchools: Sendable {
 
     /// Whoever had every role at the own school has them at the other one from now on.
     func moveStaff(in database: Database, isIdentity: Bool) async throws {
-        let (staff, there) = (own.staff, other.world)
+        let staff = own.staff
+        let there = other.world
         try await database.transaction { tx in
             let roles = Role.ofSchools.map {
                 RoleHeld(schoolID: there.school, role: $0, classID: $0 == .classTeacher ? there.ownClass : nil)
@@ -154,7 +159,8 @@ struct NeighbourSchools: Sendable {
     /// - Parameter value: what stands there in a request that is right; empty where the route only asks for the name.
     func instead(of value: String, named name: String, at route: String) -> (other: [String], ended: [String]) {
         if value == Self.account.own || ["account", "code"].contains(name) { return ([Self.account.other], []) }
-        let (here, there) = (Self.kinds(of: own, at: route), Self.kinds(of: other, at: route))
+        let here = Self.kinds(of: own, at: route)
+        let there = Self.kinds(of: other, at: route)
         // A form's own token may be made anything.
         if value == EdgeRequest.new { return (Set(there.values.map(\.text)).sorted(), [endedClass.text]) }
         var kinds = here.filter { $0.value.text == value }.map(\.key)

@@ -90,10 +90,12 @@ import Testing
     private func walk<S: SchoolService>(
         _ service: S.Type, apart: [String] = [], reaches: [String: String], _ fill: (inout EdgeSchool, Database) async throws -> Void
     ) async throws {
-        let (database, isIdentity) = (TestDatabase.current.database, S.name == IdentityService.name)
+        let database = TestDatabase.current.database
+        let isIdentity = S.name == IdentityService.name
         let schools = try await NeighbourSchools(in: database, apart: apart, fill)
         if isIdentity { try await schools.endAtIdentity(in: database) }
-        let (parts, kept) = (try await S.parts(database: database), try await KeptRows(database))
+        let parts = try await S.parts(database: database)
+        let kept = try await KeptRows(database)
         let book = S.routes(parts)
         let routes = book.routes.filter { route in
             if case .live = route.act { return false }
@@ -102,9 +104,11 @@ import Testing
             case .open, .kiosk: false
             }
         }
-        let (last, lasting) = (routes.filter { EdgeTests.ends($0.path) }, routes.filter { !EdgeTests.ends($0.path) })
+        let last = routes.filter { EdgeTests.ends($0.path) }
+        let lasting = routes.filter { !EdgeTests.ends($0.path) }
         try await Application(router: try S.router(parts)).test(.router) { client in
-            var (finder, walk) = (try EdgeWalk(book, client, schools.own), NeighbourWalk(client, schools, kept))
+            var finder = try EdgeWalk(book, client, schools.own)
+            var walk = NeighbourWalk(client, schools, kept)
             // What is made has pages and forms of its own.
             try await finder.findPages()
             for route in lasting where route.method != .get { _ = try await finder.find(route.method, route.path) }

@@ -88,7 +88,8 @@ struct NeighbourWalk {
         var right = request
         // A name that was only asked for is not sent until its turn has come; whoever knows better is not stopped by a clash.
         right.values.removeAll { $0.text.isEmpty && $0.place != .cell && $0.name != "anyway" }
-        var (slots, rows) = ([Slot](), Set<String>())
+        var slots = [Slot]()
+        var rows = Set<String>()
         if let json = request.json {
             // A sale is kept under the identifier that its till has made.
             for id in Set(KeptRows.identifiers(in: "\(json)")).sorted() where id != EdgeRequest.new {

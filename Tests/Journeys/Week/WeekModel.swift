@@ -75,7 +75,8 @@ struct WeekModel: Sendable {
 
     /// What is left of the family's own money at the end of the week.
     func balance(of child: Int) -> Int {
-        var (own, subsidy) = (Self.paidIn, 0)
+        var own = Self.paidIn
+        var subsidy = 0
         for day in Self.days {
             if child == Self.subsidised, isSchoolDay(day, for: 1) { subsidy += Self.subsidy }
             let covered = lunches[day][child] == .withClass ? min(subsidy, cost(of: child, on: day)) : 0

@@ -24,7 +24,9 @@ final class WeekSchool: Sendable {
 
     let canteen: Parts
     let ledger: Parts
-    let (id, mother, staff) = (UUID.v7(), UUID.v7(), UUID.v7())
+    let id = UUID.v7()
+    let mother = UUID.v7()
+    let staff = UUID.v7()
     let classes = [UUID.v7(), UUID.v7()]
     let children = WeekModel.children.map { _ in UUID.v7() }
     private let clock = Mutex(SchoolZone.moscow.date(monday, .midnight))
@@ -92,7 +94,8 @@ final class WeekSchool: Sendable {
 
     /// Says, as Identity does, where a child is from this day on.
     func place(_ child: Int, on day: Int, _ model: WeekModel) async throws {
-        let (first, current) = (try #require(model.schoolClass(of: child, on: 0)), model.schoolClass(of: child, on: day))
+        let first = try #require(model.schoolClass(of: child, on: 0))
+        let current = model.schoolClass(of: child, on: day)
         let past = day == 0 ? [] : [PastClass(schoolID: id, classID: classes[first], until: Self.monday + (day - 1))]
         try await hear(
             PupilChanged(

@@ -46,7 +46,8 @@ private func statement(_ documents: String..., end: String = "КонецФайл
 
     @Test("EX-8, EX-9: outgoing payments are named and are no lines; a statement that is cut off, or has nothing incoming, is refused")
     func lines() throws {
-        let (paid, refund) = (document(1, "300.00", "л/с 0270000001"), document(2, "50.00", "Возврат, л/с 0270000001", isOutgoing: true))
+        let paid = document(1, "300.00", "л/с 0270000001")
+        let refund = document(2, "50.00", "Возврат, л/с 0270000001", isOutgoing: true)
         let register = try PartnerRegister.read(statement(paid, refund, document(3, "7.50", "питание")), name: "kl_to_1c.txt")
         #expect(register.faults.isEmpty && register.lines.map { "\($0.account) \($0.amount.kopecks)" } == ["0270000001 30000", " 750"])
         let said = register.account.lines.joined(separator: "\n")
@@ -64,7 +65,8 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             return try PartnerRegister.read(file, name: "").account.lines.joined(separator: "\n")
         }
         let paid = document(1, "300.00", "л/с 0270000001")
-        let (sound, doubled) = (try said("300", paid), try said("300.00", paid + paid))
+        let sound = try said("300", paid)
+        let doubled = try said("300.00", paid + paid)
         #expect(!sound.contains("came in") && !sound.contains("more than once"))
         #expect(doubled.contains("300,00 ₽ came in, and its incoming payments make 600,00 ₽") && doubled.contains("more than once"))
     }
@@ -107,7 +109,8 @@ private func statement(_ documents: String..., end: String = "КонецФайл
     @Test("EX-9: a payment is credited once, whichever statements have it and whoever else has used its number")
     func once() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, partner) = (cabinet.school, TerminalOfTests.partner(.osmp))
+            let school = cabinet.school
+            let partner = TerminalOfTests.partner(.osmp)
             let terminal = try await cabinet.terminal(partner)
             _ = try await terminal.pay("555", "0270000003", "5.00")
             func credit(_ file: Data) async throws -> Int {
@@ -122,8 +125,10 @@ private func statement(_ documents: String..., end: String = "КонецФайл
                     return waiting.count
                 }
             }
-            let (first, second) = (document(1, "300.00", "л/с 0270000001"), document(1, "200.00", "л/с 0270000002"))
-            let (online, unclear) = (document(555, "5.00", "л/с 0270000003", day: "23.11.2026"), document(1, "9.00", "питание"))
+            let first = document(1, "300.00", "л/с 0270000001")
+            let second = document(1, "200.00", "л/с 0270000002")
+            let online = document(555, "5.00", "л/с 0270000003", day: "23.11.2026")
+            let unclear = document(1, "9.00", "питание")
             let later = document(1, "300.00", "л/с 0270000001", day: "23.11.2026")
             #expect(try await credit(statement(first)) == 1)
             #expect(try await credit(statement(unclear, second, first, first, online)) == 2)
@@ -137,7 +142,8 @@ private func statement(_ documents: String..., end: String = "КонецФайл
     @Test("A document's number that another school's payment had on another day does not keep a statement out")
     func sameNumberElsewhere() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, partner) = (cabinet.school, TerminalOfTests.partner(.osmp))
+            let school = cabinet.school
+            let partner = TerminalOfTests.partner(.osmp)
             _ = try await cabinet.terminal(partner)
             let known = try PartnerRegister.read(statement(document(1, "300.00", "л/с 0270000001")), name: "")
             try await school.database.transaction { try known.bring(of: partner, file: "", in: $0, at: school.now) }

@@ -20,7 +20,9 @@ import Testing
     @Test("BY-02: one copy verifies each night, and a night on which none ran is made up at the start")
     func onceANight() async throws {
         try await school.open()
-        let (one, other, now) = (copy(), copy(), school.now)
+        let one = copy()
+        let other = copy()
+        let now = school.now
         async let first = one.verifyIfDue(at: now)
         async let second = other.verifyIfDue(at: now)
         #expect(try await [first, second].count { $0 } == 1)

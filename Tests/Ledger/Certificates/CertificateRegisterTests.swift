@@ -75,7 +75,9 @@ import Testing
     @Test("CE-2: a command is checked against register, number and age, and counts once")
     func commands() async throws {
         try await school.open()
-        let (masha, egor, id) = (school.masha, school.egor, UUID.v7())
+        let masha = school.masha
+        let egor = school.egor
+        let id = UUID.v7()
         #expect(try await register.decide(.issue, masha, register: .v7()) == .otherRegister)
         #expect(try await register.decide(.issue, masha, "12345") == .badNumber)
         #expect(try await register.decide(.issue, masha, lastDay: school.today - 1) == .tooOld)
@@ -112,7 +114,8 @@ import Testing
     @Test("CE-2: one number at two children is listed at both until the keeper gives one of them another; erasure keeps only the number")
     func shared() async throws {
         try await school.open()
-        let (masha, egor) = (school.masha, school.egor)
+        let masha = school.masha
+        let egor = school.egor
         for child in [masha, egor] { try await register.type("0512345678", for: child, wasActivated: true, lastDay: school.today + 900) }
         try await register.print("0700000001", for: egor)
         for child in [masha, egor] { #expect(try await register.told(child)?.isNumberShared == true) }
@@ -135,7 +138,10 @@ import Testing
     @Test("CE-1, CE-2, BY-20: a certificate follows its school into a municipality, its pupil out of it, and ends at eighteen")
     func places() async throws {
         try await school.open()
-        let (masha, egor, timur, city) = (school.masha, school.egor, school.timur, register.municipality)
+        let masha = school.masha
+        let egor = school.egor
+        let timur = school.timur
+        let city = register.municipality
         func nominal(_ child: UUID) async throws -> Money? {
             try await register.last(CertificateChanged.self, child).flatMap { $0.isUsable ? $0.nominal : nil }
         }
@@ -216,7 +222,11 @@ private let beforeRegister = LedgerService.migrations.map { series in
     @Test("CE-2: entered certificates, caps, Regulations and chosen programmes are all there after the upgrade, and are published")
     func upgrade() async throws {
         try await school.open()
-        let (masha, egor, timur, id, now) = (school.masha, school.egor, school.timur, school.school, school.now)
+        let masha = school.masha
+        let egor = school.egor
+        let timur = school.timur
+        let id = school.school
+        let now = school.now
         func enter(_ child: UUID, _ year: Int, _ number: String) async throws {
             try await school.database.execute(
                 """

@@ -16,7 +16,8 @@ import Testing
     @Test("CE-1, SE-02, SE-06: the authorised body sets the terms that families see; a school in its municipality sets none")
     func terms() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, official) = (cabinet.school, UUID.v7())
+            let school = cabinet.school
+            let official = UUID.v7()
             let register = RegisterOfTests(school: school)
             let city = register.municipality
             try await register.place(school.school, inMunicipality: true, version: 1)
@@ -75,7 +76,8 @@ import Testing
             try await register.type("0512345678", for: school.egor)
             try await register.type("0600000001", for: school.timur, wasActivated: true)
             try await register.print("0700000001", for: school.timur)
-            let (accountant, path) = (try await cabinet.accountant(), "/ledger/schools/\(school.school.text)/certificate-requests")
+            let accountant = try await cabinet.accountant()
+            let path = "/ledger/schools/\(school.school.text)/certificate-requests"
             #expect(try await accountant.get("/ledger/certificates").body.contains("Запросы и расхождения в номерах: 3"))
             #expect(try await accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
             let page = try await accountant.get(path).body

@@ -42,9 +42,11 @@ import Testing
         }
 
         private mutating func act() async throws {
-            let (action, today) = (roll(1...10), today)
+            let action = roll(1...10)
+            let today = today
             if action <= 3 || contracts.isEmpty {
-                let (isAhead, from) = (today.month == 12 && roll(0...1) == 0, max(today + roll(0...9), ContractOfTests.groupFrom))
+                let isAhead = today.month == 12 && roll(0...1) == 0
+                let from = max(today + roll(0...9), ContractOfTests.groupFrom)
                 let contract = ContractOfTests(
                     child: children[roll(0...4)], organisation: roll(0...1) == 0 ? town.robots : town.dance,
                     direction: roll(0...1) == 0 ? "technical" : "arts", price: Int64(roll(1...1_500_000)), hours: roll(1...120),
@@ -53,12 +55,14 @@ import Testing
                 return underway.append(contract)
             }
             if action == 4 {
-                let (year, cap) = ((today + 30).year, roll(0...3) == 0 ? nil : Int64(roll(0...2_000_000)))
+                let year = (today + 30).year
+                let cap = roll(0...3) == 0 ? nil : Int64(roll(0...2_000_000))
                 model.caps[year] = cap
                 return try await town.cap(cap, in: year)
             }
             let place = roll(max(contracts.count - 6, 0)...contracts.count - 1)
-            let (former, percent) = (contracts[place], roll(1...100))
+            let former = contracts[place]
+            let percent = roll(1...100)
             guard !former.isWithdrawn else { return }
             contracts[place] = former.changed { contract in
                 switch action {

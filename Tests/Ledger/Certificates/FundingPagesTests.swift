@@ -29,7 +29,8 @@ import Testing
 
     @Test("CE-11, CE-13, D-05: a payer reads its totals and the lines that it paid, an organisation its own lines of all payers")
     func reports() async throws {
-        let (town, other) = (TownOfTests(), TownOfTests())
+        let town = TownOfTests()
+        let other = TownOfTests()
         try await Cabinet.story(SchoolOfTests()) { cabinet in
             try await town.open()
             try await other.open()
@@ -44,11 +45,10 @@ import Testing
                 try await payer.hear(contract, on: "2026-09-01")
             }
             try await town.round(on: "2026-11-20")
-            let (body, director) = (
-                try await Self.staff(.authorisedBody, at: town.municipality, cabinet),
-                try await Self.staff(.director, at: town.robots, cabinet)
-            )
-            let (ofTown, ofRobots) = ("/ledger/schools/\(town.municipality.text)", "/ledger/schools/\(town.robots.text)")
+            let body = try await Self.staff(.authorisedBody, at: town.municipality, cabinet)
+            let director = try await Self.staff(.director, at: town.robots, cabinet)
+            let ofTown = "/ledger/schools/\(town.municipality.text)"
+            let ofRobots = "/ledger/schools/\(town.robots.text)"
             #expect(try await body.get("/ledger/certificate-money").location == "\(ofTown)/certificate-money")
             let totals = try await Self.whole("\(ofTown)/certificate-money", by: body)
             #expect(totals.contains("Дом техники") && totals.contains("Студия танца") && totals.contains("66\u{a0}%"))
@@ -110,7 +110,8 @@ import Testing
 
     @Test("CE-6, ID-35: the parents' part stands among one child's services and in his statement, and in no catalogue")
     func parentsPart() async throws {
-        let (town, school) = (TownOfTests(), SchoolOfTests())
+        let town = TownOfTests()
+        let school = SchoolOfTests()
         try await Cabinet.story(school) { cabinet in
             try await town.open()
             let joined = SchoolChanged(
@@ -126,8 +127,10 @@ import Testing
             let contract = ContractOfTests(child: school.masha, organisation: town.robots, agreed: 149_304)
             try await town.hear(contract, on: "2026-09-01")
             try await town.round(on: "2026-11-01")
-            let (mother, service) = (try await cabinet.mother(), ParentsPart.serviceID(of: contract.id).text)
-            let (ofMasha, ofEgor) = ("/ledger/children/\(school.masha.text)", "/ledger/children/\(school.egor.text)")
+            let mother = try await cabinet.mother()
+            let service = ParentsPart.serviceID(of: contract.id).text
+            let ofMasha = "/ledger/children/\(school.masha.text)"
+            let ofEgor = "/ledger/children/\(school.egor.text)"
             let services = try await Self.whole("/ledger/services", by: mother)
             #expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
             let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)

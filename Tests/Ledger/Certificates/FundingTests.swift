@@ -73,7 +73,8 @@ import Testing
     @Test("CE-3, CE-7, CE-12, CE-13: nothing is reserved without an active certificate, a nominal, room under the cap and the parent's yes")
     func refusals() async throws {
         try await town.open()
-        let (child, issued) = (try await town.child(with: 100_000), try await town.child(action: .issue))
+        let child = try await town.child(with: 100_000)
+        let issued = try await town.child(action: .issue)
         for other in [issued, .v7()] {
             #expect(try await town.hear(ContractOfTests(child: other, organisation: town.robots), on: "2026-09-01").refusal == .notActive)
         }
@@ -183,7 +184,9 @@ import Testing
     func running() async throws {
         try await town.open()
         try await town.cap(400_000, in: 2026)
-        let (first, second, third) = (try await town.child(with: 1), try await town.child(with: 200_000), try await town.child(with: 1))
+        let first = try await town.child(with: 1)
+        let second = try await town.child(with: 200_000)
+        let third = try await town.child(with: 1)
         func inherited(_ child: UUID) -> ContractOfTests {
             ContractOfTests(child: child, organisation: town.robots, confirmedOn: day("2026-11-20"), chargedFrom: day("2026-12-01"))
         }
@@ -210,7 +213,8 @@ import Testing
             contracts.append(ContractOfTests(child: try await town.child(), organisation: town.robots, agreed: 149_304))
             try await town.hear(try #require(contracts.last), on: heard)
         }
-        let (run, named) = (UUID.v7(at: town.noon("2026-10-10")), contracts[0].id)
+        let run = UUID.v7(at: town.noon("2026-10-10"))
+        let named = contracts[0].id
         try await town.database.transaction { [town] tx in
             try tx.execute("insert into republished (run_id, queue, aggregate_id) values (\(run), 'ledger.funding', \(named))")
             try WhenFundingIsAsked.endUnnamed(in: run, tx, at: town.noon("2026-10-12"))
@@ -223,7 +227,8 @@ import Testing
 
     @Test("CE-10: the contracts of an erased child end with the month, though Journal says nothing") func erased() async throws {
         try await town.open()
-        let (child, other) = (try await town.child(), try await town.child())
+        let child = try await town.child()
+        let other = try await town.child()
         let contracts = [child, other].map { ContractOfTests(child: $0, organisation: town.robots, agreed: 149_304) }
         for contract in contracts { try await town.hear(contract, on: "2026-09-01") }
         try await town.database.transaction { [town] in
@@ -256,7 +261,8 @@ import Testing
         let town = town
         try await town.open()
         for round in 1...12 {
-            let (isCap, child) = (round > 6, try await town.child())
+            let isCap = round > 6
+            let child = try await town.child()
             // Each contract takes 268,131 kopecks: a balance has room for one, and so has the cap.
             if isCap { try await town.cap(Int64(round) * 268_131 + 1_000, in: 2026) }
             let first = ContractOfTests(child: child, organisation: town.robots, price: 600_000)

@@ -58,7 +58,8 @@ struct NaiveFunding {
     private mutating func decide(_ said: ContractOfTests) -> Contract {
         if said.isWithdrawn || said.endsOn ?? said.from < said.from { return Contract(said: said, answer: "ended") }
         if inactive.contains(said.child) { return Contract(said: said, answer: "notActive") }
-        let (year, ofGroup) = (said.from.year, Array(ContractOfTests.groupFrom...ContractOfTests.groupUntil))
+        let year = said.from.year
+        let ofGroup = Array(ContractOfTests.groupFrom...ContractOfTests.groupUntil)
         let days = ofGroup.filter { $0 >= said.from && $0.year == year }
         let price = said.price * Int64(days.count) / Int64(ofGroup.count)
         let normative = said.direction == "technical" ? Int64(said.hours * 12_000 * days.count / ofGroup.count) : price

@@ -55,7 +55,8 @@ struct TownOfTests: Sendable {
 
     /// A pupil with a certificate, and so many kopecks on his account.
     func child(with kopecks: Int64 = 0, action: CertificateAction = .activate) async throws -> UUID {
-        let (child, now) = (UUID.v7(), noon("2026-08-01"))
+        let child = UUID.v7()
+        let now = noon("2026-08-01")
         try await enrol(child, at: school)
         let command = RegisterCertificate(commandID: .v7(), personID: child, registerID: municipality, action: action, by: .v7())
         #expect(try await database.transaction { try WhenKeeperDecides(command: command, now: now).react(in: $0, outbox) } == nil)

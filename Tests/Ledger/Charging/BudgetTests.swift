@@ -77,7 +77,8 @@ extension SchoolOfTests {
     @Test("SM-12: a late meal stands in its own month while that is open, and then in the first open one") func months() async throws {
         try await school.open()
         try await school.topUp(school.masha, 500)
-        let (october, november) = (try #require(Day("2026-10-01")), try #require(Day("2026-11-01")))
+        let october = try #require(Day("2026-10-01"))
+        let november = try #require(Day("2026-11-01"))
         let early = school.meals(school.masha, [("lunch", 11_000, [poor])], .collective, on: october + 29)
         #expect(try await school.decide([early]).first??.booking.month == october)
         try await school.database.execute(
@@ -156,7 +157,8 @@ extension SchoolOfTests {
     @Test("AC-08: the family reads its category, the document's term, and who paid which part") func pages() async throws {
         let poor = poor
         try await Cabinet.story(school) { cabinet in
-            let (school, schoolClass) = (cabinet.school, UUID.v7())
+            let school = cabinet.school
+            let schoolClass = UUID.v7()
             let category = MealCategoryChanged(
                 categoryID: poor.categoryID, version: 1, schoolID: school.school, title: "Малоимущие <семьи>", kind: .document,
                 gradeFrom: 5,
@@ -199,7 +201,8 @@ extension SchoolOfTests {
 
     /// An adult who was let in reads sums without their grounds, and nobody but a parent reads of compensation at home.
     private static func othersRead(_ category: MealCategoryChanged, in cabinet: Cabinet) async throws {
-        let (school, person) = (cabinet.school, UUID.v7())
+        let school = cabinet.school
+        let person = UUID.v7()
         let grant = Guardianship(childID: school.masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
         let home = MealCategoryChanged(
             categoryID: .v7(), version: 1, schoolID: school.school, title: "Дети-инвалиды", kind: .home, gradeFrom: 1, gradeTo: 11,
@@ -216,7 +219,8 @@ extension SchoolOfTests {
             try KnownCategories.remember(Received(document), in: tx)
             try subsidy.run(in: tx, at: school.now)
         }
-        let (grounds, atHome) = (["Малоимущие", "Сироты", "У-17", "Опека"], ["Дети-инвалиды", "Компенсация"])
+        let grounds = ["Малоимущие", "Сироты", "У-17", "Опека"]
+        let atHome = ["Дети-инвалиды", "Компенсация"]
         let paths = ["/ledger/money"] + ["statement", "subsidies"].map { "/ledger/children/\(school.masha.text)/\($0)" }
         let readers = try await [(cabinet.mother(), grounds + atHome), (cabinet.accountant(), grounds), (cabinet.reader(person), [])]
         for (reader, expected) in readers {

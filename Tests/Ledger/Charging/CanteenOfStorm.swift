@@ -57,7 +57,9 @@ struct CanteenOfStorm: Sendable {
         let channel = BrokerChannel(site.broker)
         try await channel.declare(topology)
         await channel.close()
-        let (school, opened, pupils) = (site.school, site.opened, site.pupils)
+        let school = site.school
+        let opened = site.opened
+        let pupils = site.pupils
         let today = SchoolZone.moscow.day(of: now)
         let lists = (0...Self.days).map { Self.prices(on: today - $0, lessBy: Int64($0) * 100, at: school) }
         self.lists = lists

@@ -57,7 +57,8 @@ extension StormTests {
             }
         }
         // Each sale once, under its own day, at its day's price; so the sums of every child, till and day are equal too.
-        let (kept, charged) = (try await canteen.kept(), try await canteen.charged())
+        let kept = try await canteen.kept()
+        let charged = try await canteen.charged()
         #expect(kept.count == expected.count && Set(kept) == Set(expected))
         #expect(charged.count == expected.count && Set(charged) == Set(expected))
         #expect(charged.map(\.amount).total == expected.map(\.amount).total)

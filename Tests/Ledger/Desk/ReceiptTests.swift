@@ -26,7 +26,9 @@ import Testing
     @Test("AC-04, BY-02: cash on the wrong account is reversed once, by a movement that every page explains")
     func reversal() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, accountant, path) = (cabinet.school, try await cabinet.accountant(), try await take())
+            let school = cabinet.school
+            let accountant = try await cabinet.accountant()
+            let path = try await take()
             let receipt = try await accountant.get(path).body
             for text in [
                 "Чек № ПКО-7", "0270\u{a0}000\u{a0}001", "500\u{a0}₽", "ноября 2026, 12:47", "бухгалтер № 1", "data-print",
@@ -56,7 +58,8 @@ import Testing
     @Test("AC-04: a reversal leaves no debt, and changes no day that is closed")
     func refusals() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, accountant) = (cabinet.school, try await cabinet.accountant())
+            let school = cabinet.school
+            let accountant = try await cabinet.accountant()
             let path = try await take(at: school.now - 86_400)
             try await school.decide([school.charge(school.masha, 80)])
             let spent = try await accountant.post("\(path)/reversal", [:])
@@ -86,7 +89,8 @@ import Testing
 
     @Test("AC-05: a meal that a tutor confirmed has a day and no time; one from a till has both") func mealOfClass() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, mother) = (cabinet.school, try await cabinet.mother())
+            let school = cabinet.school
+            let mother = try await cabinet.mother()
             try await school.topUp(school.masha, 500, at: school.now - 3600)
             let confirmed = school.charge(school.masha, 80, .collective)
             try await school.decide([school.charge(school.masha, 60, .collective, till: school.till), confirmed])

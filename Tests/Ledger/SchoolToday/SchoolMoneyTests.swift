@@ -15,7 +15,8 @@ import Testing
 
     @Test("AC-06, D-05: the head reads what was charged today and what is owed, and no account") func sums() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, person) = (cabinet.school, UUID.v7())
+            let school = cabinet.school
+            let person = UUID.v7()
             let role = RoleHeld(schoolID: school.school, role: .director, classID: nil)
             let told = SchoolChanged(
                 schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
@@ -24,7 +25,8 @@ import Testing
                 return try Directory.apply(
                     [Told(RightsChanged(personID: person, version: 1, roles: [role], children: [], ended: false))], in: tx)
             }
-            let (head, address) = (try await cabinet.reader(person), "/ledger/schools/\(school.school.text)/today")
+            let head = try await cabinet.reader(person)
+            let address = "/ledger/schools/\(school.school.text)/today"
             let quiet = try await head.get(address + "/line")
             #expect(quiet.status == .ok && quiet.body.contains(" hidden>"))
             for child in [school.masha, school.egor] { try await school.topUp(child, 200) }

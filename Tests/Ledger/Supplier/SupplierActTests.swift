@@ -28,7 +28,8 @@ extension SchoolOfTests {
     func lunch(
         _ child: UUID, on day: Day, _ ration: String, _ kopecks: Int64, rate: Int64? = nil, besides buffet: Int64 = 0, bookedOn: Day? = nil
     ) async throws -> Charge {
-        let (price, at) = (Money(kopecks: kopecks), SchoolZone.moscow.start(of: bookedOn ?? day) + 12 * 3_600)
+        let price = Money(kopecks: kopecks)
+        let at = SchoolZone.moscow.start(of: bookedOn ?? day) + 12 * 3_600
         let covers = rate.map { [MealCover(categoryID: .derived(from: school, "category \($0)"), rate: Money(kopecks: $0))] }
         let charge = Charge(
             chargeID: .v7(), saleID: .v7(), attempt: 1, personID: child, amount: price + Money(kopecks: buffet),
@@ -134,7 +135,8 @@ extension SchoolOfTests {
             try await school.feedTheExample()
             let act = try await school.database.read { try $0.supplierAct(of: school.school, month: school.october) }
             #expect(act.total.kopecks == 579_303 && act.budget.kopecks == 474_303 && act.parents.kopecks == 105_000)
-            let (accountant, path) = (try await cabinet.bookkeeper(), "/ledger/schools/\(school.school.text)/act")
+            let accountant = try await cabinet.bookkeeper()
+            let path = "/ledger/schools/\(school.school.text)/act"
             let page = try await accountant.get("\(path)?month=2026-10")
             #expect(page.body.contains("5793,03") && page.body.contains("Месяц не закрыт") && !page.body.contains("[["))
             let json = try await accountant.get("\(path)?month=2026-10", accept: "application/json").body
@@ -158,7 +160,8 @@ extension SchoolOfTests {
     @Test("SM-11, SM-12: with the buffet, refunds, late sales and corrections each month's act is its settlement, and a closed one stays")
     func corrections() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, last) = (cabinet.school, cabinet.school.october.next.first - 2)
+            let school = cabinet.school
+            let last = cabinet.school.october.next.first - 2
             func month(_ month: Month) async throws -> SupplierAct {
                 let (act, settlement) = try await school.database.read {
                     try ($0.supplierAct(of: school.school, month: month), $0.settlement(of: school.school, in: month, .moscow))

@@ -30,7 +30,8 @@ import Testing
     @Test("EX-9: a payment counts once however often it is sent, a wrong one is reversed, and statement, settlement and check know both")
     func recorded() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())
+            let school = cabinet.school
+            let accountant = try await cabinet.bookkeeper()
             let path = "/ledger/schools/\(school.school.text)/supplier"
             try await school.lunch(school.masha, on: school.october.first, "все", 100_000, rate: 100_000)
             try await school.lunch(school.masha, on: school.today, "все", 25_000, rate: 25_000)
@@ -81,7 +82,8 @@ import Testing
         async throws
     {
         try await Cabinet.story(school) { cabinet in
-            let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())
+            let school = cabinet.school
+            let accountant = try await cabinet.bookkeeper()
             let path = "/ledger/schools/\(school.school.text)/supplier/details"
             let slips = [
                 ("inn", "7707083894"), ("inn", "770708389"), ("kpp", ""), ("kpp", "77070100"), ("account", "40702810000000000000"),
@@ -108,8 +110,10 @@ import Testing
 
     @Test("With an old proof no bank details change and no money leaves") func askedAgain() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, some) = (cabinet.school, UUID.v7().text)
-            let (root, form) = ("/ledger/schools/\(school.school.text)/", Self.supplier.merging(["once": some]) { $1 })
+            let school = cabinet.school
+            let some = UUID.v7().text
+            let root = "/ledger/schools/\(school.school.text)/"
+            let form = Self.supplier.merging(["once": some]) { $1 }
             _ = try await cabinet.bookkeeper()
             let stale = try await cabinet.reader(school.accountant, provedUntil: .distantPast)
             for act in [
@@ -127,7 +131,8 @@ import Testing
 
     @Test("Other bank details are published for the director; another signer is not") func published() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())
+            let school = cabinet.school
+            let accountant = try await cabinet.bookkeeper()
             let otherBank = Self.payer.filter { ["account", "bic", "correspondent"].contains($0.key) }
             for (change, count) in [([:], 1), (["signer": "Блинов Б. Б."], 1), (otherBank, 2)] {
                 let saved = try await accountant.post(
@@ -140,7 +145,8 @@ import Testing
 
     @Test("EX-8, EX-9: client-bank-exchange-1c reads the payment order, and no text adds a line to it") func readByOthers() async throws {
         try await Cabinet.story(school) { cabinet in
-            let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())
+            let school = cabinet.school
+            let accountant = try await cabinet.bookkeeper()
             let path = "/ledger/schools/\(school.school.text)/supplier"
             try await school.lunch(school.masha, on: school.october.first, "все", 579_303, rate: 579_303)
             let sent = try await accountant.post("\(path)/payments", Self.payment("5 793,03", number: 41))

@@ -29,7 +29,9 @@ private struct ChangingSchool: Sendable {
     /// Everybody has money, a daily subsidy and every service that is for him; August is paid.
     func open() async throws {
         try await school.open()
-        let (august, first, last) = (try Self.noon("2027-08-20"), try #require(Day("2027-01-01")), try #require(Day("2028-05-31")))
+        let august = try Self.noon("2027-08-20")
+        let first = try #require(Day("2027-01-01"))
+        let last = try #require(Day("2028-05-31"))
         try await school.database.transaction { tx in
             let itself = SchoolChanged(
                 schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
@@ -110,7 +112,8 @@ private struct ChangingSchool: Sendable {
 
     /// Accounts, services and who is subscribed, without identifiers.
     func state() async throws -> [String] {
-        let (ids, grades) = (classes.map(\.value), classes.map(\.key))
+        let ids = classes.map(\.value)
+        let grades = classes.map(\.key)
         let lines: [String] = try await school.database.rows(
             """
             select right(number, 1) || ' ' || is_open || ' ' || coalesce(left_on::text, '') as line from meals_account where school_id = \(school.school)
@@ -154,10 +157,13 @@ private struct ChangingSchool: Sendable {
         enum Message { case directory(PupilChanged), books(PupilChanged), change(YearChangeChanged) }
         var dice = SeededGenerator(seed: seed)
         try await year.open()
-        let (now, books, turns) = (try ChangingSchool.noon("2027-09-01"), try await year.movements(), 1 + Int(seed % 4))
+        let now = try ChangingSchool.noon("2027-09-01")
+        let books = try await year.movements()
+        let turns = 1 + Int(seed % 4)
         var queue: [Message] = []
         for turn in 1...turns {
-            let (version, isApplied) = (Int64(turn + 2), turn % 2 == 1)
+            let version = Int64(turn + 2)
+            let isApplied = turn % 2 == 1
             let pupils = try year.places(version: version, isApplied: isApplied)
             var own = pupils.map(Message.directory) + pupils.map(Message.books)
             own.append(.change(year.event(version: version, isApplied ? .applied : .undone, times: (turn + 1) / 2)))
@@ -208,14 +214,17 @@ private struct ChangingSchool: Sendable {
     @Test("MV-13: a leaving that is taken back costs nothing; who is enrolled again gets no subsidy for his days away, and subscribes anew")
     func singleLeaver() async throws {
         try await year.open()
-        let (school, left, back) = (year.school, try #require(Day("2027-08-24")), try #require(Day("2027-08-30")))
+        let school = year.school
+        let left = try #require(Day("2027-08-24"))
+        let back = try #require(Day("2027-08-30"))
         let stay = PastClass(schoolID: school.school, classID: try #require(year.classes[7]), until: left - 1)
         func pupil(_ child: UUID, _ number: Int, version: Int64, since: Day? = nil, past: [PastClass], ended: Bool) -> PupilChanged {
             PupilChanged(
                 personID: child, version: version, schoolID: school.school, classID: stay.classID, accountNumber: "027000000\(number)",
                 pupilCode: "I44F2EUE\(number)", since: since, pastClasses: past, ended: ended)
         }
-        let (away, again) = (try ChangingSchool.noon("2027-08-24"), try ChangingSchool.noon("2027-08-30"))
+        let away = try ChangingSchool.noon("2027-08-24")
+        let again = try ChangingSchool.noon("2027-08-30")
         for (child, number) in [(school.egor, 2), (school.timur, 3)] {
             try await year.place(pupil(child, number, version: 3, past: [stay], ended: true), at: away)
         }
@@ -232,7 +241,8 @@ private struct ChangingSchool: Sendable {
     @Test("MV-12: an undo leaves the classes that staff have named since, and the next application does not move them again")
     func changedSince() async throws {
         try await year.open()
-        let (now, school) = (try ChangingSchool.noon("2027-09-01"), year.school)
+        let now = try ChangingSchool.noon("2027-09-01")
+        let school = year.school
         try await year.turn(version: 3, .applied, times: 1, at: now)
         let terms = ChangeTerms(
             service: year.services[2], school: school.school, about: "", until: nil, places: nil,
@@ -246,11 +256,10 @@ private struct ChangingSchool: Sendable {
     @Test("BY-04, D-05, EX-3: the accountant finds a graduate's money, moves and pays it once, takes a debt, and exports the books")
     func settling() async throws {
         try await Cabinet.story(year.school) { cabinet in
-            let (school, now) = (cabinet.school, SchoolOfTests.noon)
-            let (head, itself) = (
-                UUID.v7(),
-                SchoolChanged(schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
-            )
+            let school = cabinet.school
+            let now = SchoolOfTests.noon
+            let head = UUID.v7()
+            let itself = SchoolChanged(schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
             let rights = RightsChanged(
                 personID: head, version: 1, roles: [RoleHeld(schoolID: school.school, role: .director, classID: nil)], children: [])
             try await school.database.transaction { tx in
@@ -259,7 +268,8 @@ private struct ChangingSchool: Sendable {
             }
             try await school.topUp(school.masha, 500)
             try await school.decide([school.charge(school.timur, 70, offline: school.today)])
-            let (accountant, path) = (try await cabinet.accountant(), "/ledger/schools/\(school.school.text)")
+            let accountant = try await cabinet.accountant()
+            let path = "/ledger/schools/\(school.school.text)"
             let payout = ["id": UUID.v7().text, "code": "0270000001", "amount": "300", "way": "cashDesk", "paper": "РКО-1"]
             #expect(try await accountant.post(path + "/leavers/payouts", payout).body.contains("снова числится в школе"))
             for (child, number) in [(school.masha, 1), (school.timur, 3)] {
@@ -301,13 +311,15 @@ private struct ChangingSchool: Sendable {
     @Test("AC-12: a tutor of the whole school decides the refund of a pupil who has left")
     func refund() async throws {
         try await Cabinet.story(year.school) { cabinet in
-            let (school, tutor) = (cabinet.school, UUID.v7())
+            let school = cabinet.school
+            let tutor = UUID.v7()
             let itself = SchoolChanged(
                 schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
             let rights = RightsChanged(
                 personID: tutor, version: 1, roles: [RoleHeld(schoolID: school.school, role: .tutor, classID: nil)], children: [])
             try await school.topUp(school.masha, 100)
-            let (charge, request) = (school.charge(school.masha, 40), UUID.v7())
+            let charge = school.charge(school.masha, 40)
+            let request = UUID.v7()
             try await school.decide([charge])
             try await school.database.transaction { tx in
                 try Directory.apply([Told(itself)], in: tx)
@@ -318,9 +330,8 @@ private struct ChangingSchool: Sendable {
                     values (\(request), \(charge.chargeID), \(Account.id(of: school.masha)), \(school.school), 4000, 'Не ела', \(school.mother), \(school.now))
                     """)
             }
-            let (reader, path) = (
-                try await cabinet.reader(tutor), "/ledger/schools/\(school.school.text)/refunds/\(request.text)/confirmation"
-            )
+            let reader = try await cabinet.reader(tutor)
+            let path = "/ledger/schools/\(school.school.text)/refunds/\(request.text)/confirmation"
             #expect(try await reader.post(path).status == .notFound)
             try await year.place(school.pupil(school.masha, number: 1, version: 2, ended: true), at: school.now)
             #expect(try await reader.get("/ledger/refunds").body.contains(path))

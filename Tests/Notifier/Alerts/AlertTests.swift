@@ -67,7 +67,9 @@ import Testing
     @Test("BY-13: what is no longer true, old, or none of the reader's business is told to nobody") func stillTrue() async throws {
         try await school.open()
         let sender = try await sender()
-        let (corrected, old, revoked) = (UUID.v7(), UUID.v7(), UUID.v7())
+        let corrected = UUID.v7()
+        let old = UUID.v7()
+        let revoked = UUID.v7()
         try await tell([absence(id: corrected, at: now)], at: now)
         try await tell([absence(2, id: corrected, at: now, ended: true)], at: now)
         try await tell([absence(id: old, at: now.addingTimeInterval(-5 * 3600))], at: now)
@@ -160,7 +162,8 @@ import Testing
         arguments: AlertKind.ofChildren)
     func choice(kind: AlertKind) async throws {
         let school = TalkingSchool(seed: 5)
-        let (mother, child) = (school.mother(0), school.pupil(0))
+        let mother = school.mother(0)
+        let child = school.pupil(0)
         try await school.story { browsers in
             let browser = try await browsers.of(mother)
             let wanted = SubscriptionPage.value(child.id, kind, .email)
@@ -180,7 +183,8 @@ import Testing
         async throws
     {
         let school = TalkingSchool(seed: 6)
-        let (mother, teacher) = (school.mother(0), school.person(.classTeacher))
+        let mother = school.mother(0)
+        let teacher = school.person(.classTeacher)
         try await school.story { browsers in
             try await school.database.transaction { tx in
                 try NotifierHearings.remember(
@@ -190,7 +194,8 @@ import Testing
                     ],
                     in: tx)
             }
-            let (browser, writer) = (try await browsers.of(mother), try await browsers.of(teacher))
+            let browser = try await browsers.of(mother)
+            let writer = try await browsers.of(teacher)
             let form = [("to", Recipient(Audience(.guardians, school.classes[0].id), mother.id).key), ("text", "Секретная тема")]
             func waiting() async throws -> [String] {
                 try await school.database.rows("select body_text from letter where kind = 'message' and state = 'waiting'", as: String.self)
@@ -219,7 +224,8 @@ import Testing
         let pupil = school.pupil(0)
         try await school.story { browsers in
             let browser = try await browsers.of(pupil)
-            let (copies, box) = ("/notifier/subscription/copies", SubscriptionPage.value(pupil.id, .messages, .email))
+            let copies = "/notifier/subscription/copies"
+            let box = SubscriptionPage.value(pupil.id, .messages, .email)
             for isOn in [true, false] {
                 let saved = try await browser.post(copies, isOn ? [("copies", "on")] : [])
                 #expect(saved.status == .seeOther && saved.location == "/identity/profile?done=copies")

@@ -72,7 +72,9 @@ import Testing
     @Test("CA-07: who cannot pay for a meal with the class is told to his class teacher and his parents, once a day, until it is paid")
     func unpaid() async throws {
         try await open()
-        let (breakfast, lunch, egors) = (UUID.v7(), UUID.v7(), UUID.v7())
+        let breakfast = UUID.v7()
+        let lunch = UUID.v7()
+        let egors = UUID.v7()
         for sale in [breakfast, breakfast, lunch] { try await refuse(sale, of: school.masha) }
         try await refuse(egors, of: school.egor)
         // Nobody waits for an answer that came too late: the tutor asks again.
@@ -186,7 +188,9 @@ import Testing
     @Test("a silent turnstile is told once to the operator, until it speaks; its next silence is told again")
     func silentDevice() async throws {
         try await open()
-        let (first, second, device) = (UUID.v7(), UUID.v7(), UUID.v7())
+        let first = UUID.v7()
+        let second = UUID.v7()
+        let device = UUID.v7()
         func hear(_ id: UUID, _ version: Int64) async throws {
             let silence = SilenceChanged(
                 silenceID: id, version: version, schoolID: school.school, deviceID: device, name: "gate-1", place: "Двор",

@@ -19,7 +19,8 @@ import Web
 
     private func open() async throws {
         try await school.open()
-        let (mother, masha) = (school.mother, school.masha)
+        let mother = school.mother
+        let masha = school.masha
         let key = P256.KeyAgreement.PrivateKey().publicKey.x963Representation
         let keys = try #require(PushDevice.Keys(publicKey: key, secret: Data(count: 16)))
         try await school.database.transaction { tx in
@@ -51,7 +52,8 @@ import Web
 
     /// Runs both senders, each made anew as after a restart; gives all letters and pings so far.
     private func sent(at seconds: TimeInterval) async throws -> [String] {
-        let (pages, moment) = (try await school.parts.pages, noon + seconds)
+        let pages = try await school.parts.pages
+        let moment = noon + seconds
         let letters = SendAlerts(
             database: school.database, pages: pages, publicAddress: "https://school.test", logger: Logger(label: "test"))
         _ = try await letters.send(at: moment)
@@ -79,7 +81,8 @@ import Web
     @Test("BY-13: a corrected mark alerts once, with its last value alone", arguments: [false, true])
     func corrected(inOneBatch: Bool) async throws {
         try await open()
-        let (first, second) = (mark("3", version: 1), mark("4", version: 2, previous: "3"))
+        let first = mark("3", version: 1)
+        let second = mark("4", version: 2, previous: "3")
         if inOneBatch {
             try await tell(first, second, at: 100)
         } else {

@@ -80,7 +80,8 @@ import Testing
 
     /// What telephones are told that they were not told before.
     private func told(at now: Date? = nil) async throws -> [String] {
-        let (composing, moment) = (ComposePings(catalogue: try await school.parts.pages.catalogue), now ?? at(7, 32))
+        let composing = ComposePings(catalogue: try await school.parts.pages.catalogue)
+        let moment = now ?? at(7, 32)
         _ = try await school.database.transaction { try composing.compose(at: moment, in: $0) }
         let pings = try await school.database.rows(
             "delete from ping returning person_id, is_urgent, title || ': ' || body", as: UUID.self, Bool.self, String.self)

@@ -110,7 +110,8 @@ import Testing
         let service = try await PushServer()
         try await school.story(service.settings) { browsers in
             let parts = try await school.parts(service.settings)
-            let (sender, browser) = (SendPings(parts), try await browsers.of(school.mother(0)))
+            let sender = SendPings(parts)
+            let browser = try await browsers.of(school.mother(0))
             func finding() async throws -> ReadinessFinding {
                 let readiness = await Readiness.examine(NotifierService.concerns(parts), limit: .seconds(60))
                 #expect(readiness.ready, "the pages go on")
@@ -149,7 +150,8 @@ import Testing
         let service = try await PushServer()
         try await school.story(service.settings) { browsers in
             try await giveContact()
-            let (sender, browser) = (SendPings(try await school.parts(service.settings)), try await browsers.of(school.mother(0)))
+            let sender = SendPings(try await school.parts(service.settings))
+            let browser = try await browsers.of(school.mother(0))
             let sentence = "больше не приходят уведомления"
             func letters() async throws -> [String] {
                 try await school.database.rows("select body_text || body_html from letter where state = 'waiting'", as: String.self)
@@ -205,7 +207,8 @@ import Testing
     @Test("a VAPID token lasts an hour, for one push service; `check` warns of a contact that Apple refuses") func signatures() async throws
     {
         let key = try await school.database.transaction { try PushKey.own(in: $0) }
-        let (signatures, now) = (PushSignatures(), Date())
+        let signatures = PushSignatures()
+        let now = Date()
         func token(_ origin: String, after seconds: TimeInterval) throws -> String {
             try signatures.authorization(for: origin, by: key, contact: "mailto:it@school.example", at: now + seconds)
         }

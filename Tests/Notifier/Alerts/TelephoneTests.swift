@@ -41,7 +41,9 @@ extension PushServer {
     @Test("AX-08: a passage that is turned round is told again, once; one that is taken back leaves the day, whatever comes later")
     func correctedPassage() async throws {
         let school = TalkingSchool(seed: 8)
-        let (child, id, moment) = (school.pupil(0), UUID.v7(), Date())
+        let child = school.pupil(0)
+        let id = UUID.v7()
+        let moment = Date()
         let day = SchoolZone.moscow.day(of: moment)
         try await school.story { browsers in
             try await choose([(.passages, .email)], about: child.id, by: try await browsers.of(school.mother(0)))
@@ -75,7 +77,8 @@ extension PushServer {
     func arrival() async throws {
         let service = try await PushServer()
         let school = TalkingSchool(seed: 8)
-        let (mother, child) = (school.mother(0), school.pupil(0))
+        let mother = school.mother(0)
+        let child = school.pupil(0)
         try await school.story(service.settings) { browsers in
             let sender = SendPings(try await school.parts(service.settings))
             _ = try await sender.tell(at: Date())
@@ -143,7 +146,8 @@ extension PushServer {
     @Test("whoever signs out somewhere, or switches it off, is told nothing there any more") func ended() async throws {
         let service = try await PushServer()
         let school = TalkingSchool(seed: 10)
-        let (mother, child) = (school.mother(0), school.pupil(0))
+        let mother = school.mother(0)
+        let child = school.pupil(0)
         try await school.story(service.settings) { browsers in
             let sender = SendPings(try await school.parts(service.settings))
             let browser = try await browsers.of(mother)
@@ -174,7 +178,8 @@ extension PushServer {
     func remarks(seed: Int) async throws {
         let service = try await PushServer()
         let school = TalkingSchool(seed: 11 + seed)
-        let (mother, child) = (school.mother(0), school.pupil(0))
+        let mother = school.mother(0)
+        let child = school.pupil(0)
         try await school.story(service.settings) { browsers in
             let sender = SendPings(try await school.parts(service.settings))
             let browser = try await browsers.of(mother)
@@ -229,7 +234,8 @@ extension PushServer {
         @Sendable func told() throws -> [Told] { try program.lines.map { try JSONDecoder().decode(Told.self, from: Data($0.utf8)) } }
         let settings = ["gateway.url": program.address + "/send", "gateway.secret": secret, "gateway.title": "SMS", "push.hosts": ""]
         let school = TalkingSchool(seed: 12)
-        let (mother, child) = (school.mother(0), school.pupil(0))
+        let mother = school.mother(0)
+        let child = school.pupil(0)
         try await school.story(settings) { browsers in
             try await school.database.transaction { tx in
                 let contact = ContactChanged(personID: mother.id, version: 1, emailConfirmed: false, phone: "+79990000714", language: "ru")

@@ -22,7 +22,8 @@ import Web
         let school = TalkingSchool(seed: 1)
         try await school.story { browsers in
             let director = try await browsers.of(school.person(.director))
-            let (mother, other) = (try await browsers.of(school.mother(0)), try await browsers.of(school.mother(2)))
+            let mother = try await browsers.of(school.mother(0))
+            let other = try await browsers.of(school.mother(2))
             let published = try await director.post(
                 "/notifier/announcements", form("Школа закрыта", [("people", "guardians"), ("confirm", "yes")]))
             #expect(published.status == .seeOther)

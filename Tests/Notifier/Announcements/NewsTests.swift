@@ -20,10 +20,10 @@ import Web
     func news() async throws {
         let school = TalkingSchool(seed: 11)
         try await school.story { browsers in
-            let (first, second) = (
-                try await browsers.of(school.person(.director)), try await browsers.of(school.person(.director, of: 1))
-            )
-            let (mother, pupil) = (try await browsers.of(school.mother(0)), try await browsers.of(school.pupil(2)))
+            let first = try await browsers.of(school.person(.director))
+            let second = try await browsers.of(school.person(.director, of: 1))
+            let mother = try await browsers.of(school.mother(0))
+            let pupil = try await browsers.of(school.pupil(2))
             #expect(try await mother.get("/notifier/news").body.contains("Новостей пока нет"))
             let published = try await first.post("/notifier/news", Self.story("Мы открыли <музей>"))
             #expect(published.status == .seeOther)
@@ -32,7 +32,8 @@ import Web
             // Nobody was written to, and everybody finds both, of whichever school he is.
             for reader in [mother, pupil] {
                 let body = try await reader.get("/notifier/news").body
-                let (older, newer) = (try #require(body.range(of: "Мы открыли")), try #require(body.range(of: "Победа в олимпиаде")))
+                let older = try #require(body.range(of: "Мы открыли"))
+                let newer = try #require(body.range(of: "Победа в олимпиаде"))
                 #expect(newer.lowerBound < older.lowerBound)
                 #expect(body.contains("Первая строка") && !body.contains("Вторая строка") && !body.contains("/notifier/news/new"))
                 #expect(try await reader.get(address).body.contains("Вторая строка"))
@@ -54,9 +55,8 @@ import Web
     func authorities() async throws {
         let school = TalkingSchool(seed: 12)
         try await school.story { browsers in
-            let (director, keeper) = (
-                try await browsers.of(school.person(.director)), try await browsers.of(school.person(.operatorOfSystem))
-            )
+            let director = try await browsers.of(school.person(.director))
+            let keeper = try await browsers.of(school.person(.operatorOfSystem))
             let forRegion = [("from", "regionalOperator"), ("authority", "Центр «Детство»")]
             #expect(try await director.post("/notifier/news", Self.story("Сертификаты", forRegion)).status == .badRequest)
             #expect(try await !director.get("/notifier/news/new").body.contains("Региональный оператор"))
@@ -84,11 +84,12 @@ import Web
                 ("people", "будущие первоклассники и родители"), ("text", ""),
             ]
         }
-        let (good, late, moved) = (event(), event("18:00", place: ""), event(place: "Спортзал"))
+        let good = event()
+        let late = event("18:00", place: "")
+        let moved = event(place: "Спортзал")
         try await school.story { browsers in
-            let (director, other) = (
-                try await browsers.of(school.person(.director)), try await browsers.of(school.person(.director, of: 1))
-            )
+            let director = try await browsers.of(school.person(.director))
+            let other = try await browsers.of(school.person(.director, of: 1))
             // Of the other school.
             let mother = try await browsers.of(school.mother(2))
             let refused = try await director.post("/notifier/events", late)

@@ -20,7 +20,8 @@ import Web
     /// The kinds of the letters that were due, with or without news, and the statements of the search.
     private func due(days: Int = 0, _ hour: Int) async throws -> (kinds: [String], statements: Int) {
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        let (now, log) = (school.at(hour) + Double(days) * 86_400, StatementLog())
+        let now = school.at(hour) + Double(days) * 86_400
+        let log = StatementLog()
         let known = try await school.database.rows("select id from digest", as: UUID.self)
         _ = try await log.noting { try await school.database.transaction { try digests.build(at: now, in: $0).looked } }
         let kinds = try await school.database.rows("select rhythm from digest where id <> all(\(known)) order by 1", as: String.self)
@@ -58,7 +59,8 @@ import Web
         #expect(try await due(days: 1, 18).kinds == ["daily"])
 
         // An address that is confirmed, and a child that comes, after the hour has struck.
-        let (father, child) = (UUID.v7(), Guardianship(childID: school.masha, topics: [.diary], isPrimary: false, until: nil))
+        let father = UUID.v7()
+        let child = Guardianship(childID: school.masha, topics: [.diary], isPrimary: false, until: nil)
         let stranger = UUID.v7()
         func contact(_ person: UUID, isConfirmed: Bool) async throws {
             let contact = ContactChanged(

@@ -53,7 +53,8 @@ import Testing
         async throws
     {
         try await school.open()
-        let (all, own) = (UUID.v7(at: school.at(8)), UUID.v7(at: school.at(9)))
+        let all = UUID.v7(at: school.at(8))
+        let own = UUID.v7(at: school.at(9))
         let told = [task(all, "Доклад", for: []), task(own, "Рабочий лист", for: [school.masha])]
         for _ in 1...2 { try await school.database.transaction { try NotifierHearings.remember(tasks: told, in: $0) } }
         #expect(try await homework(of: school.masha) == ["Биология: Доклад; Рабочий лист"])

@@ -17,11 +17,11 @@ import Web
     @Test("AX-07: by an application with a telephone and an address a family is told of entry and exit; what is wrong is said, and kept")
     func application() async throws {
         let school = TalkingSchool(seed: 11)
-        let (mother, child) = (school.mother(0), school.pupil(0))
+        let mother = school.mother(0)
+        let child = school.pupil(0)
         try await school.story { browsers in
-            let (office, other) = (
-                try await browsers.of(school.person(.secretary)), try await browsers.of(school.person(.secretary, of: 1))
-            )
+            let office = try await browsers.of(school.person(.secretary))
+            let other = try await browsers.of(school.person(.secretary, of: 1))
             let address = "/notifier/applications/\(mother.id.text)"
             let surname = child.name.surname.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
             #expect(try await office.get("/notifier/applications?words=\(surname)").body.contains(address))
@@ -64,9 +64,8 @@ import Web
         let school = TalkingSchool(seed: 12)
         let mother = school.mother(0)
         try await school.story { browsers in
-            let (office, other) = (
-                try await browsers.of(school.person(.secretary)), try await browsers.of(school.person(.secretary, of: 1))
-            )
+            let office = try await browsers.of(school.person(.secretary))
+            let other = try await browsers.of(school.person(.secretary, of: 1))
             let letter = QueuedLetter(
                 id: .v7(), personID: mother.id, kind: .digest, email: "mama@example.org", subject: "Секретная тема", text: "Секрет",
                 html: "Секрет", name: "digest.1")

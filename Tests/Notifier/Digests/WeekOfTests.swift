@@ -121,7 +121,8 @@ struct WeekOfTests: Sendable {
             let bill = Notice.Bill(tillName: "Столовая", items: [SoldItem(name: name, quantity: 1, price: price, parts: [])], amount: price)
             return notice(child, day, 12, 20, .meals, .purchase(bill, kind: meal == nil ? .personal : .collective, meal: meal))
         }
-        let (masha, egor) = (school.masha, school.egor)
+        let masha = school.masha
+        let egor = school.egor
         var usual: [Notice] = (1...5).map { missed(egor, 1, $0) }
         for child in [masha, egor] {
             for day in 0...4 where child == masha || day != 1 {

@@ -117,7 +117,8 @@ import Web
                 now(), current_date + 400)
             """)
         let (pages, counts) = try await school.withClient { [school] client in
-            var (pages, counts) = ([String](), [Int]())
+            var pages = [String]()
+            var counts = [Int]()
             _ = try await school.get(client, "/notifier/letters", school.mother)
             for query in ["/next", "/\(weekly.id.text)", "/next?rhythm=daily", ""] {
                 let log = StatementLog()
@@ -167,7 +168,9 @@ import Web
     @Test("letters tell of a lesson cancelled days ahead and of a confirmation that is still owed, and of no club before he joined it")
     func aheadAndOwed() async throws {
         try await week.tell(isImported: false)
-        let (club, meeting, friday) = (UUID.v7(), UUID.v7(), school.day)
+        let club = UUID.v7()
+        let meeting = UUID.v7()
+        let friday = school.day
         let group = GroupChanged(
             groupID: club, schoolID: school.school, version: 1, kind: .club, title: "Роботы", subject: "Роботы", classIDs: [],
             members: [GroupMember(personID: school.egor, from: friday)], teachers: [])

@@ -12,7 +12,8 @@ import Testing
     @Test("SE-23, ID-35: everybody is told of what he can do, and a pupil neither of money nor of remarks") func subjects() async throws {
         let school = TalkingSchool(seed: 23)
         try await school.story { browsers in
-            var (mother, pupil) = ("", "")
+            var mother = ""
+            var pupil = ""
             for part in HelpPage.Part.allCases {
                 mother += try await browsers.of(school.mother(0)).get(part.address).body
                 pupil += try await browsers.of(school.pupil(0)).get(part.address).body

@@ -43,7 +43,8 @@ import Web
 
     @Test("a parent reads first that the school misses a child, until he or the teacher has said why") func missed() async throws {
         try await school.open()
-        let (school, id) = (school, UUID.v7())
+        let school = school
+        let id = UUID.v7()
         let asked = "Егор</b>: нет на уроках <small>в школе не знают причину"
         try await school.withClient { client in
             func note(_ version: Int64, ended: Bool) async throws {
@@ -72,7 +73,8 @@ import Web
     @Test("JR-17: the home page shows the day's note to the parents, and one for other lessons explains nothing") func noted() async throws
     {
         try await school.open()
-        let (school, id) = (school, UUID.v7())
+        let school = school
+        let id = UUID.v7()
         try await school.withClient { client in
             func home(_ version: Int64, from lesson: Int?, ended: Bool = false) async throws -> String {
                 let note = AbsenceNoteChanged(
@@ -82,7 +84,8 @@ import Web
                 try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
                 return try await school.get(client, "/notifier/home", school.mother).1
             }
-            let (fragment, excused) = ("/journal/children/\(school.masha.text)/absence-in-short", "Маша: </span>отсутствует по записке")
+            let fragment = "/journal/children/\(school.masha.text)/absence-in-short"
+            let excused = "Маша: </span>отсутствует по записке"
             let whole = try await home(1, from: nil)
             #expect(whole.contains(fragment) && whole.contains(excused))
             let own = try await school.get(client, "/notifier/home", school.masha).1
@@ -102,7 +105,8 @@ import Web
 
     @Test("a note for one of the next seven days stands under the child's name, for the parents") func comingNote() async throws {
         try await school.open()
-        let (school, id) = (school, UUID.v7())
+        let school = school
+        let id = UUID.v7()
         try await school.withClient { client in
             let changes = [(8, false, false), (7, false, true), (1, false, true), (1, true, false)]
             for (version, (ahead, ended, isShown)) in changes.enumerated() {
@@ -129,7 +133,9 @@ import Web
                 schoolID: school.school, version: version, name: "Набережная", timeZone: "Europe/Moscow", modules: modules, contacts: [])
             try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
         }
-        let (balance, meals, passage) = (">412<", "/canteen/children/\(school.masha.text)/today", "8:09")
+        let balance = ">412<"
+        let meals = "/canteen/children/\(school.masha.text)/today"
+        let passage = "8:09"
         let rows = ["Деньги на счёте", "Питание и покупки", "Пришёл и ушёл", "Книги из библиотеки"]
         func seen() async throws -> (home: String, choice: String) {
             try await school.withClient { client in

@@ -19,7 +19,9 @@ import Web
     @Test("JR-18: a note of absence waits for the class teacher alone, until he has confirmed it, it is taken back or over")
     func notes() async throws {
         let school = TalkingSchool(seed: 31)
-        let (schoolClass, id, today) = (school.classes[0].id, UUID.v7(), school.today)
+        let schoolClass = school.classes[0].id
+        let id = UUID.v7()
+        let today = school.today
         let teacher = try #require(school.people.first { one in one.roles.contains { $0.classID == schoolClass } })
         let others = [school.person(.classTeacher, of: 1), school.person(.director), school.mother(0), school.pupil(0)]
         try await school.story { browsers in
@@ -62,7 +64,8 @@ import Web
 
     @Test("AX-06: a library book of one's own that is due waits there until it is back") func books() async throws {
         let school = TalkingSchool(seed: 33)
-        let (reader, id) = (school.person(.director), UUID.v7())
+        let reader = school.person(.director)
+        let id = UUID.v7()
         try await school.story { browsers in
             func tell(_ version: Int64, _ reminder: LoanReminder, ended: Bool = false) async throws {
                 let loan = LoanChanged(
@@ -85,7 +88,8 @@ import Web
     func talk() async throws {
         let school = TalkingSchool(seed: 32)
         try await school.story { browsers in
-            let (director, mother) = (try await browsers.of(school.person(.director)), try await browsers.of(school.mother(0)))
+            let director = try await browsers.of(school.person(.director))
+            let mother = try await browsers.of(school.mother(0))
             let form = [("addressee", "school"), ("subject", "Холодно в раздевалке"), ("text", "Можно ли это исправить?")]
             let appeal = String(try await mother.post("/notifier/appeals", form).location.prefix { $0 != "?" })
             let waiting = try await director.get(Self.address).body
@@ -121,7 +125,8 @@ import Web
 
     @Test("SC-02: a place that is asked for waits for those who decide at that school, until one has") func transfers() async throws {
         let school = TalkingSchool(seed: 33)
-        let (child, transfer) = (school.pupil(0), UUID.v7())
+        let child = school.pupil(0)
+        let transfer = UUID.v7()
         try await school.story { browsers in
             func step(_ state: TransferState, _ version: Int64) async throws {
                 let event = TransferChanged(

@@ -114,7 +114,8 @@ import Testing
         #expect(kept.map(\.why).sorted() == [UnclearReturn.Why.unknownLetter, .noBounce, .unknownReason].map(\.rawValue).sorted())
         #expect(kept.contains { $0.excerpt.contains("550 Not today") } && kept.contains { $0.excerpt.contains("Спасибо!") })
         #expect(!kept.contains { $0.excerpt.contains("Секрет") || $0.excerpt.contains("secret") })
-        let (person, later) = (letters[4].personID, now + 36 * 86_400)
+        let person = letters[4].personID
+        let later = now + 36 * 86_400
         try await school.database.transaction { tx in
             try WhatIsKept.book.forget(person, in: tx)
             #expect(try UnclearReturn.count(in: tx) == 0)
@@ -161,7 +162,8 @@ import Testing
             return pupils.compactMap { pupil in city.people.first { $0.children.first?.id == pupil }?.id }
         }
         let written = ["a@пример.рф", "b@xn--e1afmkfd.xn--p1ai", "c@one.test", "d@two.test", "e@пример.рф", "f@one.test"]
-        let (school, now) = (school, now)
+        let school = school
+        let now = now
         try await city.story { browsers in
             try await city.database.transaction { tx in
                 for (person, address) in zip(mothers, written) {

@@ -14,7 +14,9 @@ import Testing
 
     @Test("attempts are counted by outcome; a deferred letter is late, one that waits for the morning is not") func measured() async throws
     {
-        let (now, worker, metrics) = (Date(timeIntervalSince1970: 1_800_000_000), UUID(), NotedMetrics())
+        let now = Date(timeIntervalSince1970: 1_800_000_000)
+        let worker = UUID()
+        let metrics = NotedMetrics()
         let letters = ["sent", "refused", "deferred", "asleep"].map { name in
             QueuedLetter(
                 id: .v7(), personID: .v7(), kind: .alert, email: "a@example.org", subject: "", text: "", html: "", name: name,

@@ -56,12 +56,15 @@ private final class TestClock: Sendable {
     @Test("NT-01: a slow mail server outlasts no claim: another copy finds nothing to take, and each letter goes once")
     func slow() async throws {
         let clock = TestClock(Date())
-        let (mine, other, start) = (UUID(), UUID(), clock.now)
+        let mine = UUID()
+        let other = UUID()
+        let start = clock.now
         try await queue((0..<12).map { _ in letter() }, at: start)
         let claimed = try await claim(at: start, by: mine)
         #expect(claimed.count == 12)
         let sent = Mutex<[UUID]>([])
-        let (database, claim) = (database, claim)
+        let database = database
+        let claim = claim
         let round = round(mine, clock) { letter in
             // What has ended is written down at once by a clock that nobody turns; this one waits for it.
             let ended = sent.withLock { $0.count }
@@ -79,7 +82,9 @@ private final class TestClock: Sendable {
 
     @Test("RFC 5321: a server that thinks about one letter for ten minutes gets it once") func thinks() async throws {
         let clock = TestClock(Date())
-        let (mine, other, start) = (UUID(), UUID(), clock.now)
+        let mine = UUID()
+        let other = UUID()
+        let start = clock.now
         try await queue([letter()], at: start)
         let claimed = try await claim(at: start, by: mine)
         let claim = claim
@@ -105,7 +110,9 @@ private final class TestClock: Sendable {
 
     @Test("what another copy has taken is left to it, and what was not sent is given back") func taken() async throws {
         let clock = TestClock(Date())
-        let (mine, other, start) = (UUID(), UUID(), clock.now)
+        let mine = UUID()
+        let other = UUID()
+        let start = clock.now
         try await queue((0..<3).map { _ in letter() }, at: start)
         let claimed = try await claim(at: start, by: mine)
         let stolen = claimed[0].id
@@ -163,7 +170,11 @@ private final class TestClock: Sendable {
 
     @Test("what a copy of the version before has left is sent, under its own Message-ID and once") func before() async throws {
         try await school.open()
-        let (person, token, digest, access, expired) = (school.mother, UUID(), UUID.v7(), UUID.v7(), UUID.v7())
+        let person = school.mother
+        let token = UUID()
+        let digest = UUID.v7()
+        let access = UUID.v7()
+        let expired = UUID.v7()
         let now = Date()
         try await database.transaction { tx in
             try tx.execute(

@@ -98,7 +98,8 @@ import Testing
         try await school.queue(to: Array(answers.keys), at: now)
         var ended: [Int] = []
         for day in 0..<4 {
-            let (moment, worker) = (now + Double(day) * 90_000, UUID())
+            let moment = now + Double(day) * 90_000
+            let worker = UUID()
             let good = try await school.queue(to: ["good@example.org"], at: moment)[0]
             try await school.database.transaction { tx in
                 let refused = try LetterQueue.claim(at: moment, by: worker, in: tx).compactMap { letter in
@@ -157,7 +158,8 @@ import Testing
             let address = try #require(EmailAddress("ivan@пример.рф"))
             return try await SendTestCommand.send(to: address, NotifierService.parts(database: school.database, settings: settings))
         }
-        let (taking, refusing) = (try await MailServer("signed", record: key.record), try await MailServer("sender"))
+        let taking = try await MailServer("signed", record: key.record)
+        let refusing = try await MailServer("sender")
         defer { withExtendedLifetime((taking, refusing)) {} }
         let sent = try await send(taking)
         #expect(sent.isTaken && sent.lines.last == "the mail server took the letter: 250 taken")

@@ -95,7 +95,8 @@ import Web
         var delivery = school.delivery(server)
         delivery.returns = ReturnAddress("Возврат <returned@school.test>")
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        let (worker, evening) = (DigestWorker(digests: digests, delivery: delivery), school.evening)
+        let worker = DigestWorker(digests: digests, delivery: delivery)
+        let evening = school.evening
         #expect(try await worker.sendDue { evening } == 1)
         let way = try await server.taken(1)[0].from
         #expect(way.wholeMatch(of: /returned\+[0-9a-f]{32}@school\.test/) != nil, "\(way)")
@@ -146,7 +147,8 @@ import Web
         "what a server says decides: no mailbox at once, a full one after three days, and a letter that was not liked never",
         arguments: [("5.1.1", 1), ("5.2.1", 1), ("5.2.2", 3), ("4.4.7", 3), ("5.7.1", nil), ("5.1.8", nil)] as [(String, Int?)])
     func verdicts(status: String, days: Int?) async throws {
-        let (person, address) = (UUID.v7(), "Olga@Example.org")
+        let person = UUID.v7()
+        let address = "Olga@Example.org"
         let start = Date()
         var stoppedAfter: Int?
         for day in 1...5 where stoppedAfter == nil {
@@ -192,7 +194,8 @@ import Web
         let start = Date()
         let letters = (0..<25).map { letter(to: "p\($0)@Example.org") } + (0..<5).map { letter(to: "p\($0)@other.test") }
         try await queue(letters, at: start)
-        let (pace, workers) = (LetterPace(perMinute: 10), [UUID(), UUID()])
+        let pace = LetterPace(perMinute: 10)
+        let workers = [UUID(), UUID()]
         let database = school.database
         func go(_ worker: UUID, at now: Date) async throws -> [QueuedLetter] {
             try await database.transaction { tx in

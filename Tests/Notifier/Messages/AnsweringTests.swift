@@ -32,7 +32,8 @@ import Web
                 let rights = Told(RightsChanged(personID: adult.id, version: version, roles: [], children: grants))
                 try await school.database.transaction { try Directory.apply([rights], in: $0) }
             }
-            let (pupil, other) = (try await browsers.of(child), try await browsers.of(adult))
+            let pupil = try await browsers.of(child)
+            let other = try await browsers.of(adult)
             let mother = try await browsers.of(school.mother(0))
             try await give([own.id, child.id], version: 2)
             let to = Recipient(Audience(.guardians, child.id), adult.id).key

@@ -74,9 +74,8 @@ import Web
             let asker = try await browsers.of(school.mother(0))
             let form = [("addressee", "paymentAgent"), ("subject", "Где деньги?"), ("text", "Платёж не дошёл.")]
             let address = String(try await asker.post("/notifier/appeals", form).location.prefix { $0 != "?" })
-            let (accountant, director) = (
-                try await browsers.of(school.person(.accountant)), try await browsers.of(school.person(.director))
-            )
+            let accountant = try await browsers.of(school.person(.accountant))
+            let director = try await browsers.of(school.person(.director))
             #expect(try await director.get(address).status == .notFound)
             try await school.database.execute("update appeal set due_on = due_on - 31")
             #expect(try await accountant.get("/notifier/appeals").body.contains("tag--alarm"))

@@ -30,7 +30,8 @@ import Web
         let school = TalkingSchool(seed: 1)
         let teacher = school.people.first { $0.id == school.lessons[0].teachers[0].personID }!
         try await school.story { browsers in
-            let (mother, asked) = (try await browsers.of(school.mother(0)), try await browsers.of(teacher))
+            let mother = try await browsers.of(school.mother(0))
+            let asked = try await browsers.of(teacher)
             let page = try await mother.get("/notifier/messages/new")
             #expect(page.status == .ok && page.body.contains(teacher.name.full) && page.body.contains("Алгебра"))
             // Contact data of nobody are on it.
@@ -75,10 +76,12 @@ import Web
     )
     func audiences() async throws {
         let school = TalkingSchool(seed: 2)
-        let (teacher, own) = (school.person(.classTeacher), school.classes[0].id)
+        let teacher = school.person(.classTeacher)
+        let own = school.classes[0].id
         try await school.story { browsers in
             let writer = try await browsers.of(teacher)
-            let (mother, pupil) = (try await browsers.of(school.mother(0)), try await browsers.of(school.pupil(0)))
+            let mother = try await browsers.of(school.mother(0))
+            let pupil = try await browsers.of(school.pupil(0))
             let sent = try await writer.post("/notifier/messages", [key(.guardians, own), ("text", "Секретное собрание")])
             let address = String(sent.location.prefix { $0 != "?" })
             #expect(try await mother.get(address).body.contains("Секретное собрание"))
@@ -134,7 +137,8 @@ import Web
         let school = TalkingSchool(seed: 5)
         let director = school.person(.director)
         try await school.story { browsers in
-            let (mother, reader) = (try await browsers.of(school.mother(0)), try await browsers.of(director))
+            let mother = try await browsers.of(school.mother(0))
+            let reader = try await browsers.of(director)
             let chosen = key(.administration, school.schools[0], director.id)
             let text = "План на https://example.org/plan?a=1&b=2. А <b>это</b> javascript:alert(1) — текст"
             let sent = try await mother.post("/notifier/messages", [chosen, ("text", text), ("link", "example.org/kniga")])
@@ -170,7 +174,8 @@ import Web
 
     @Test("MS-06: what was sent can be ordered by viewed and not viewed") func viewed() async throws {
         let school = TalkingSchool(seed: 6)
-        let (director, deputy) = (school.person(.director), school.person(.deputyHead))
+        let director = school.person(.director)
+        let deputy = school.person(.deputyHead)
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))
             var sent: [String] = []
@@ -194,7 +199,8 @@ import Web
 
     @Test("MS-08: a signature of one's own stands under what is written from then on") func signature() async throws {
         let school = TalkingSchool(seed: 4)
-        let (director, mother) = (school.person(.director), school.mother(0))
+        let director = school.person(.director)
+        let mother = school.mother(0)
         try await school.story { browsers in
             try await school.database.transaction { tx in
                 try NotifierHearings.remember(

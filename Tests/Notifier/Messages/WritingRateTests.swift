@@ -35,7 +35,8 @@ import Web
         let to = Recipient(Audience(.administration, school.schools[0]), school.person(.director).id).key
         let form = [("to", to), ("text", "Не теряется")]
         try await school.story { browsers in
-            let (mother, database) = (try await browsers.of(school.mother(0)), school.database)
+            let mother = try await browsers.of(school.mother(0))
+            let database = school.database
             #expect(try await Self.taken(inHour + 3, "/notifier/messages", form, by: mother) == inHour)
             #expect(try await Self.taken(1, "/notifier/messages", form, by: browsers.of(school.mother(1))) == 1)
             try await database.execute("update message set sent_at = sent_at - interval '61 minutes'")
@@ -53,7 +54,8 @@ import Web
 
     @Test("appeals have a rate, and so has what is added to them") func appeals() async throws {
         let school = TalkingSchool(seed: 22)
-        let (appeals, words) = (WritingRate.appeals.maximum(isStaff: false).inHour, WritingRate.appealWords.maximum(isStaff: false).inHour)
+        let appeals = WritingRate.appeals.maximum(isStaff: false).inHour
+        let words = WritingRate.appealWords.maximum(isStaff: false).inHour
         let form = [("addressee", "school"), ("subject", "Вопрос"), ("text", "Не теряется")]
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))

@@ -22,7 +22,8 @@ import Testing
     @Test("every name of the lists from which the demo draws its people") func lists() {
         for pattern in Self.patterns {
             for name in pattern.all {
-                let (given, stem) = (GivenName(name, pattern.gender), String(name.dropLast(pattern.dropped)))
+                let given = GivenName(name, pattern.gender)
+                let stem = String(name.dropLast(pattern.dropped))
                 #expect(given.genitive == pattern.genitive.map { stem + $0 } && given.dative == pattern.dative.map { stem + $0 }, "\(name)")
             }
         }

@@ -28,7 +28,10 @@ import Testing
     @Test("JR-12: the deputy head reads a request until it is answered, and then its teacher reads the answer") func request() async throws
     {
         try await school.open()
-        let (teacher, head, id, today) = (UUID.v7(), UUID.v7(), UUID.v7(), SchoolZone.moscow.day(of: Date()))
+        let teacher = UUID.v7()
+        let head = UUID.v7()
+        let id = UUID.v7()
+        let today = SchoolZone.moscow.day(of: Date())
         try await school.database.transaction { [school] tx in
             for (person, role) in [(teacher, Role.subjectTeacher), (head, .deputyHead)] {
                 let held = RoleHeld(schoolID: school.school, role: role, classID: nil)
@@ -45,7 +48,8 @@ import Testing
             let viewer = Viewer(personID: person, sessionID: .v7(), rightsNumber: 1, name: "", isPupil: false)
             return try await school.database.read { try StaffErrand.open(for: viewer, on: day, in: $0) }.joined().map(\.kind)
         }
-        let (errands, later) = (TellErrands(try await school.parts), Date().addingTimeInterval(3600))
+        let errands = TellErrands(try await school.parts)
+        let later = Date().addingTimeInterval(3600)
         try await hear(1, isAllowed: nil)
         #expect(try await waiting(head, on: today) == [.controlWorkAsked])
         #expect(try await waiting(teacher, on: today) == [])

@@ -56,9 +56,8 @@ import Testing
 
     /// The letters that are due this evening.
     private func letters() async throws -> [QueuedLetter] {
-        let (digests, evening) = (
-            Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5), school.evening
-        )
+        let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
+        let evening = school.evening
         return try await school.database.transaction { try digests.build(at: evening, in: $0) }.letters
     }
 
@@ -99,7 +98,8 @@ import Testing
 
     @Test("a late repeat of a swept notice is in no letter, and goes again") func lateRepeat() async throws {
         try await school.open()
-        let (mark, sweeper) = (UUID.v7(), try await sweeper(days: 60))
+        let mark = UUID.v7()
+        let sweeper = try await sweeper(days: 60)
         try await hearOldMark(mark, "2", version: 1, saidDaysAgo: 0)
         try await school.database.execute("update notice set changed_at = happened_at")
         #expect(try await sweeper.sweep(at: now) == 1)

@@ -146,7 +146,8 @@ struct StoredNoticeSample: Sendable {
     ]
 
     private static func lesson(_ keys: String, _ state: Notice.ChangedLesson.State) -> Self {
-        let (id, staleAt) = (UUID.v7(), Date(timeIntervalSinceReferenceDate: 820_000_000.5))
+        let id = UUID.v7()
+        let staleAt = Date(timeIntervalSinceReferenceDate: 820_000_000.5)
         let common = #""subject": "Алгебра", "lessonDay": "2026-12-26", "lessonNumber": 3, "staleAt": 820000000.5"#
         return Self(
             "lesson", #"{"lesson": "\#(id.uuidString)", \#(common), \#(keys)}"#,

@@ -48,7 +48,8 @@ import Web
         let page = "/notifier/schools/\(school.schools[0].text)"
         try await school.story { browsers in
             try await tell(of: school)
-            let (director, anybody) = (try await browsers.of(school.person(.director)), Browser(client: browsers.client, token: ""))
+            let director = try await browsers.of(school.person(.director))
+            let anybody = Browser(client: browsers.client, token: "")
             #expect(try await anybody.get(page).status == .notFound)
             #expect(try await anybody.get("/notifier/schools").body.contains("Пока ни одна школа"))
             let story = [("text", "Текст новости")]
@@ -91,7 +92,8 @@ import Web
         let id = school.schools[0]
         let page = "/notifier/schools/\(id.text)"
         try await school.story { browsers in
-            let (director, anybody) = (try await browsers.of(school.person(.director)), Browser(client: browsers.client, token: ""))
+            let director = try await browsers.of(school.person(.director))
+            let anybody = Browser(client: browsers.client, token: "")
             #expect(try await director.post(page + "/page", [("open", "yes"), ("address", "Набережная, 12")]).status == .seeOther)
             let steps = [(["canteen"], true), (["canteen", "no-informer"], false), (["canteen", "informer"], true)]
             for (step, (modules, isOn)) in steps.enumerated() {

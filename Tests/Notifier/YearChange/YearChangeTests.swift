@@ -71,7 +71,8 @@ import Testing
         /// To the second class, half a minute after a version.
         @discardableResult
         func announce(_ title: String, after version: Int64) async throws -> UUID {
-            let (place, moment) = (town.classes[1].id, start.addingTimeInterval(Double(version) * 60 + 30))
+            let place = town.classes[1].id
+            let moment = start.addingTimeInterval(Double(version) * 60 + 30)
             let announcement = Announcement(
                 id: .v7(), schoolID: school, writtenBy: town.person(.deputyHead).id, title: title, text: "Сбор в девять.",
                 audiences: [Audience(.guardians, place), Audience(.pupils, place), Audience(.classTeachers, place)],
@@ -89,7 +90,8 @@ import Testing
 
         /// Who finds the announcement, and who the staff notice that was made with it.
         func readers(of id: UUID) async throws -> [Set<UUID>] {
-            let (people, start) = (town.people.filter { $0.isPupil || !$0.children.isEmpty || $0.roles.first?.classID != nil }, start)
+            let people = town.people.filter { $0.isPupil || !$0.children.isEmpty || $0.roles.first?.classID != nil }
+            let start = start
             return try await town.database.read { tx -> [Set<UUID>] in
                 let told = try people.filter { person in
                     let viewer = Viewer(personID: person.id, sessionID: .v7(), rightsNumber: 0, name: "", isPupil: person.isPupil)
@@ -143,7 +145,8 @@ import Testing
             try await summer.place(2)
             try await summer.hear(2)
             let new = try await summer.announce("Линейка", after: 2)
-            let (ofOld, ofNew) = (try await summer.readers(of: old), try await summer.readers(of: new))
+            let ofOld = try await summer.readers(of: old)
+            let ofNew = try await summer.readers(of: new)
             #expect(ofNew[0].contains(summer.town.mother(0).id) && !ofNew[0].contains(summer.town.mother(1).id))
             let director = try await browsers.of(summer.town.person(.director))
             #expect(try await director.get("/notifier/announcements/\(old.text)").body.contains("7\u{a0}«Б»"))

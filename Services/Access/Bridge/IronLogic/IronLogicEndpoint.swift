@@ -72,7 +72,8 @@ struct IronLogicEndpoint {
 
     /// Nil if the memory cannot be reached.
     private func takeTurn(_ said: IronLogicCall, of device: BridgedDevice, room: Int, by deadline: CallDeadline) async -> Turn? {
-        let (link, now) = (bridge.link, call.now)
+        let link = bridge.link
+        let now = call.now
         var turn: Turn?
         await succeeds(device) {
             turn = try await deadline.wait {

@@ -76,7 +76,8 @@ struct BridgeFile: Sendable {
     ///   - password: right after it was made; otherwise a place is left for it.
     ///   - place: tells whether the device's user at the broker is the usual one.
     static func lines(of device: Device, password: String?, at place: BrokerPlace) -> String {
-        let (settings, usual) = (device.settings, DeviceSettings(make: device.settings.make))
+        let settings = device.settings
+        let usual = DeviceSettings(make: device.settings.make)
         func quoted(_ text: String?) -> String? { text.map { "\"\($0)\"" } }
         let values: [(String, String?)] = [
             ("make", settings.make.rawValue), ("password", quoted(password ?? missingPassword)),
@@ -122,7 +123,8 @@ struct BridgeFile: Sendable {
         let direction = text("direction").flatMap(Direction.init(sent:))
         require(direction != nil || text("direction") == nil, "direction is in or out")
         do { try settings.check() } catch { require(settings.make == .own, "\(error)") }
-        let (user, password) = (text("user") ?? place.user(of: name), text("password") ?? "")
+        let user = text("user") ?? place.user(of: name)
+        let password = text("password") ?? ""
         require(password != missingPassword, "write its password in place of «\(missingPassword)»")
         let device = BridgedDevice(
             name: name, passwordHash: PasswordHash.make(password, user: user), settings: settings, direction: direction, zone: zone)

@@ -84,7 +84,8 @@ final class GateConnection: Sendable {
     }
 
     private func remember(_ batch: [Delivery]) async {
-        let (parts, modes) = (Self.bodies(GateList.self, .list, in: batch), Self.bodies(GateMode.self, .mode, in: batch))
+        let parts = Self.bodies(GateList.self, .list, in: batch)
+        let modes = Self.bodies(GateMode.self, .mode, in: batch)
         guard !parts.isEmpty || !modes.isEmpty else { return }
         do {
             let isWhole = try await file.change { memory in

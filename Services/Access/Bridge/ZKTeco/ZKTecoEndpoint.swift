@@ -77,7 +77,8 @@ struct ZKTecoEndpoint {
     }
 
     private func commands(for device: BridgedDevice) async throws -> [NumberedCommand] {
-        let (now, users) = (call.now, ZKTecoPush.userCount(in: call.query("INFO")))
+        let now = call.now
+        let users = ZKTecoPush.userCount(in: call.query("INFO"))
         let (commands, version, problem) = try await change(memoryOf: device) { memory -> ([NumberedCommand], Int64?, BridgeProblem?) in
             memory.state.called(by: device.settings.serial, at: now)
             guard memory.state.isInAccessControlMode != true else { return ([], nil, .accessControlMode) }

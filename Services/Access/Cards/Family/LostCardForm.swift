@@ -12,7 +12,8 @@ struct LostCardForm {
     let outbox: Outbox
 
     func say(_ status: CardStatus, _ visit: Visit) async throws -> Answer {
-        let (card, outbox) = (try visit.uuid("card"), outbox)
+        let card = try visit.uuid("card")
+        let outbox = outbox
         let change = ChangeCard(card: card, status: status, isByFamily: true)
         let changed = try await database.transaction { try change.run(in: $0, outbox: outbox) }
         guard let changed else { throw Problem.notFound }

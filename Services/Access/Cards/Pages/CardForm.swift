@@ -28,7 +28,8 @@ struct CardForm {
 
     /// A refused number is answered with the page, also to a client that asks for JSON.
     func assign(_ visit: Visit) async throws -> Answer {
-        let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
+        let child = try visit.uuid("child")
+        let reader = try await visit.formReader()
         var errors = FieldErrors()
         guard let (number, written) = reader.read(Self.inputs.number, noting: &errors) else {
             return .page(try await CardsPage(for: visit, database, errors: errors), .unprocessableContent)
@@ -69,7 +70,8 @@ struct CardForm {
     }
 
     private func give(_ spare: UUID, to child: UUID, until: Day, _ visit: Visit) async throws {
-        let (outbox, today) = (outbox, visit.today)
+        let outbox = outbox
+        let today = visit.today
         try await database.transaction { tx in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             try GiveTemporaryCard(person: child, school: record.schoolID, spare: spare, until: until, today: today)

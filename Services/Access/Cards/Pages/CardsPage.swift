@@ -101,7 +101,8 @@ extension CardsPage {
         hasLate = !late.isEmpty
         mayGet = !record.hasLeft
         let lacks = own == nil && !record.hasLeft
-        let (form, temporary) = (try await FormRenderer(for: visit, errors: errors), CardForm.temporary)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let temporary = CardForm.temporary
         let free = read.free.map { (value: $0.id, title: "№ \($0.label) (\($0.written))") }
         let offered = Offer(
             child: child.text, spare: form.field(temporary.spare, among: free), until: form.field(temporary.until, visit.today))

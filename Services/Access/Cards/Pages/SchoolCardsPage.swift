@@ -52,7 +52,8 @@ extension SchoolCardsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
         let asked = Search(Self.query.search, for: visit)
-        let (typed, chosen) = (asked.text ?? "", visit.query(Self.query.schoolClass))
+        let typed = asked.text ?? ""
+        let chosen = visit.query(Self.query.schoolClass)
         let wanted: FindCards.Wanted = asked.text != "" ? .typed(typed) : chosen.map(FindCards.Wanted.ofClass) ?? .without
         let read = try await database.read { tx in
             let find = FindCards(school: school)

@@ -28,7 +28,8 @@ struct TemporaryCardsForm {
 
     /// Takes a temporary card back, or writes it off as lost.
     func takeBack(_ visit: Visit, isLost: Bool) async throws -> Answer {
-        let (id, outbox) = (try visit.uuid("spare"), outbox)
+        let id = try visit.uuid("spare")
+        let outbox = outbox
         let school = try await database.transaction { tx in
             guard let school = try SpareCard.school(of: id, in: tx) else { throw Problem.notFound }
             try TakeBackSpareCard(spare: id, isLost: isLost).run(in: tx, outbox: outbox)

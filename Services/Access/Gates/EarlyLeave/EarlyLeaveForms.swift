@@ -25,7 +25,8 @@ struct EarlyLeaveForms {
     let database: Database
 
     func setRule(_ visit: Visit) async throws -> Answer {
-        let (school, grade) = (try visit.uuid("school"), try await visit.formReader().read(Self.lastGrade))
+        let school = try visit.uuid("school")
+        let grade = try await visit.formReader().read(Self.lastGrade)
         try await database.transaction { try EarlyLeaveRule.set(lastGrade: grade, at: school, in: $0) }
         return .seeOther(Routes.address("/access/schools/{school}/early-leave", school, query: ["saved": "1"]))
     }

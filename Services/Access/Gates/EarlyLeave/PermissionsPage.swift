@@ -40,7 +40,8 @@ extension PermissionsPage {
     static let query = Input.saved.and(withdrawn)
 
     static func ofChild(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws -> PermissionsPage {
-        let (id, form) = (try visit.uuid("child"), try await FormRenderer(for: visit, errors: errors))
+        let id = try visit.uuid("child")
+        let form = try await FormRenderer(for: visit, errors: errors)
         return try await database.read { tx in
             let mayGive = try Directory.decide(visit.viewer, .permitEarlyLeave, about: .child(id), on: visit.today, in: tx) == .allowed
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
@@ -61,7 +62,8 @@ extension PermissionsPage {
     }
 
     static func ofClass(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws -> PermissionsPage {
-        let (id, form) = (try visit.uuid("class"), try await FormRenderer(for: visit, errors: errors))
+        let id = try visit.uuid("class")
+        let form = try await FormRenderer(for: visit, errors: errors)
         return try await database.read { tx in
             let own = try ownClasses(of: visit.viewer, in: tx)
             guard let schoolClass = own.first(where: { $0.id == id }) else { throw Problem.notFound }

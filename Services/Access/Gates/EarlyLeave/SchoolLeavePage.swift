@@ -30,7 +30,8 @@ struct SchoolLeavePage: Page {
 
 extension SchoolLeavePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (school, form) = (try visit.uuid("school"), try await FormRenderer(for: visit, errors: errors))
+        let school = try visit.uuid("school")
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             let lastGrade = try EarlyLeaveRule.lastGrade(at: school, in: tx)
             let readsPupils = try Self.may(.watchGate, at: school, visit, in: tx) || Self.may(.seeAttendance, at: school, visit, in: tx)

@@ -24,7 +24,9 @@ struct FireRoutes {
     }
 
     private func change(_ visit: Visit, isOn: Bool) async throws -> Answer {
-        let (school, person, now) = (try visit.uuid("school"), visit.viewer.personID, visit.now)
+        let school = try visit.uuid("school")
+        let person = visit.viewer.personID
+        let now = visit.now
         try await database.transaction { tx in
             if isOn {
                 try FireMode.start(school: school, by: person, at: now, in: tx)

@@ -92,7 +92,8 @@ struct ReviewLists {
                 as: GateList.Entry.self))
         if known == nil || wanted != stored {
             let version = try nextVersion(in: tx)
-            let (removed, added) = (Array(stored.subtracting(wanted)), Array(wanted.subtracting(stored)))
+            let removed = Array(stored.subtracting(wanted))
+            let added = Array(wanted.subtracting(stored))
             // An entry with another last day is in both, and ends up as added.
             try tx.pipeline([
                 """

@@ -14,7 +14,8 @@ struct BookForm {
     func add(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let (facts, numbers, count) = try await visit.formReader().read(Self.inputs, Self.copies.numbers, Self.copies.count)
-        let (book, now) = (UUID.v7(at: visit.now), visit.now)
+        let book = UUID.v7(at: visit.now)
+        let now = visit.now
         let known = FieldErrors(Self.inputs.title, visit.tr("This book is in the catalogue already: open it there to add copies."))
         let taken = visit.tr("These numbers are other books'")
         try await database.transaction { tx in
@@ -28,7 +29,8 @@ struct BookForm {
     }
 
     func change(_ visit: Visit) async throws -> Answer {
-        let (id, facts) = (try visit.uuid("book"), try await visit.formReader().read(Self.inputs))
+        let id = try visit.uuid("book")
+        let facts = try await visit.formReader().read(Self.inputs)
         let known = FieldErrors(Self.inputs.title, visit.tr("Another entry of the catalogue says the same."))
         try await database.transaction { tx in
             guard let school = try Book.school(of: id, in: tx) else { throw Problem.notFound }
@@ -62,7 +64,8 @@ struct BookForm {
     }
 
     func endCopy(_ visit: Visit) async throws -> Answer {
-        let (copy, today) = (try visit.uuid("copy"), visit.today)
+        let copy = try visit.uuid("copy")
+        let today = visit.today
         let book = try await database.transaction { tx -> UUID? in
             guard let school = try Copy.school(of: copy, in: tx) else { throw Problem.notFound }
             _ = try LoanRules.lock(school, in: tx)

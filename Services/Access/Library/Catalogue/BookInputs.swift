@@ -14,7 +14,8 @@ struct BookInputs: Inputs, ReadableInput {
         .converted(.tr("An ISBN has 13 digits, or 10 in old books."), read: { BookFacts.isbn($0) }, written: { $0 }).optional
 
     func value(in reader: FormReader, noting errors: inout FieldErrors) -> BookFacts? {
-        let (title, author) = (reader.read(title, noting: &errors), reader.read(author, noting: &errors))
+        let title = reader.read(title, noting: &errors)
+        let author = reader.read(author, noting: &errors)
         let facts = BookFacts(
             kind: reader[kind] ?? .other, title: title ?? "", author: author ?? "", year: reader.read(year, noting: &errors),
             isbn: reader.read(isbn, noting: &errors), subject: reader.read(subject, noting: &errors),

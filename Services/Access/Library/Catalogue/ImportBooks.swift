@@ -140,7 +140,9 @@ struct ImportBooks {
             report.books += 1
         }
         let copies = KeepCopies(school: school, book: book)
-        var (added, numbers, refused) = (0, Set<String>(), 0)
+        var added = 0
+        var numbers = Set<String>()
+        var refused = 0
         let unnumbered = Self.unnumbered(of: lines)
         for line in lines {
             let (numbered, taken) = try copies.add(numbers: line.numbers, in: tx)
@@ -195,7 +197,8 @@ struct ImportBooks {
     }
 
     private func noteGuesses(about line: Line, in account: inout CellAccount) {
-        let (row, place) = (line.row, table.place(ofLine: line.row.line))
+        let row = line.row
+        let place = table.place(ofLine: line.row.line)
         if Self.dashable.contains(where: { Self.isDash(row[$0]) }) { account.guess(Sentence("A dash is read as an empty cell.")) }
         if InventoryNumbers.meansNone(row["numbers"]) {
             account.guess(Sentence("«%@» is read as no inventory number.", row["numbers"]))
@@ -260,7 +263,8 @@ struct ImportBooks {
     private static func title(_ written: String, in row: Table.Row) -> String {
         var title = written
         for (key, word) in [("volume", "Том"), ("part", "Часть")] where !title.isEmpty && !row[key].foldedWords.isEmpty {
-            let (words, names) = (row[key].foldedWords, [word.folded, String(word.folded.prefix(1))])
+            let words = row[key].foldedWords
+            let names = [word.folded, String(word.folded.prefix(1))]
             let number = words.filter { !names.contains($0) }
             let own = title.foldedWords
             guard !zip(own, own.dropFirst()).contains(where: { names.contains($0) && [$1] == number }) else { continue }
@@ -277,7 +281,9 @@ struct ImportBooks {
 
     private static func read(_ row: Table.Row, words: [String: String]) throws(Refused) -> Line {
         func isBlank(_ key: String) -> Bool { row[key].isEmpty || isDash(row[key]) }
-        let (title, author, subject) = (title(words["title"] ?? "", in: row), words["author"] ?? "", words["subject"] ?? "")
+        let title = title(words["title"] ?? "", in: row)
+        let author = words["author"] ?? ""
+        let subject = words["subject"] ?? ""
         guard !title.isEmpty, title.count <= BookFacts.longest, author.count <= BookFacts.longest else {
             throw Refused(why: Sentence("What is the book called? Write its title, in up to 300 letters."))
         }

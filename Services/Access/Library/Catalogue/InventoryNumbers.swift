@@ -101,7 +101,8 @@ enum InventoryNumbers {
         let to = digits(item[...])
         for dash in item.indices.reversed() where dashes.contains(item[dash]) {
             let from = digits(item[..<dash])
-            let (prefix, again) = (item[..<from.startIndex], item[item.index(after: dash)..<max(item.index(after: dash), to.startIndex)])
+            let prefix = item[..<from.startIndex]
+            let again = item[item.index(after: dash)..<max(item.index(after: dash), to.startIndex)]
             guard let first = Int(from), let last = Int(to), first < last, last - first < maximumCount,
                 again.isEmpty ? !prefix.contains(where: \.isNumber) || prefix.last == "/" : again == prefix,
                 from.count == to.count || to.first != "0" && !(1950...2099).contains(last)

@@ -90,7 +90,9 @@ struct KeepCopies {
         guard !numbers.isEmpty else { return (0, []) }
         // «б-9001» is the copy «Б-9001», not a second one.
         let known = Dictionary(grouping: try NumberedCopy.sharingDigits(with: numbers, at: school, in: tx)) { NumberedCopy.key($0.number) }
-        var (fresh, taken, seen): ([String], [String], Set<[String]>) = ([], [], [])
+        var fresh: [String] = []
+        var taken: [String] = []
+        var seen: Set<[String]> = []
         for number in numbers {
             let key = NumberedCopy.key(number)
             if let copy = known[key]?.first(where: { $0.number == number }) ?? known[key]?.first {

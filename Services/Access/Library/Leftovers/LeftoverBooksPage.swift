@@ -73,7 +73,8 @@ extension LeftoverBooksPage {
                 name: name, count: visit.trn(books(of: readers), "%d book", "%d books"),
                 people: readers.sorted { place($0) < place($1) }.map(person), textbooks: textbooks)
         }
-        let (gone, here) = (read.readers.values.filter(\.hasLeft), read.readers.values.filter { !$0.hasLeft })
+        let gone = read.readers.values.filter(\.hasLeft)
+        let here = read.readers.values.filter { !$0.hasLeft }
         let byClass = Dictionary(grouping: here.filter(\.isPupil), by: \.className).sorted { ($0.key ?? last) < ($1.key ?? last) }
         let classes = byClass.map { name, pupils -> Group in
             let id = read.classes.first { $0.name == name }?.id

@@ -38,7 +38,8 @@ struct ClassTextbooksForm {
 
     func takeBack(_ visit: Visit) async throws -> Answer {
         let record = try await record(visit)
-        let (counter, loans) = (counter(record, visit), try await visit.formReader().read(Self.loans))
+        let counter = counter(record, visit)
+        let loans = try await visit.formReader().read(Self.loans)
         let leftover = LeftoverBooks(school: record.schoolID, today: visit.today)
         let (count, areOld) = try await database.transaction { tx -> (Int, Bool) in
             // Of this class alone, whatever a form says.

@@ -80,7 +80,8 @@ extension ClassTextbooksPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("class")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), ClassTextbooksForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = ClassTextbooksForm.inputs
         let read = try await database.read { tx -> Read? in
             guard let record = try Directory.schoolClass(id, in: tx) else { return nil }
             let pupils = try Directory.pupils(of: id, in: tx)
@@ -94,7 +95,8 @@ extension ClassTextbooksPage {
         guard let read else { throw Problem.notFound }
         let have = Dictionary(grouping: read.loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }
         let old = read.loans.filter(LeftoverBooks(school: read.record.schoolID, today: visit.today).isOldTextbook)
-        let (oldIDs, oldByBook) = (Set(old.map(\.id)), Dictionary(grouping: old, by: \.bookID))
+        let oldIDs = Set(old.map(\.id))
+        let oldByBook = Dictionary(grouping: old, by: \.bookID)
         isOfTwoYears = !old.isEmpty && old.count < read.loans.count
         awaited = read.awaited.map(visit.sentence(classesChangeOn:))
         title = visit.tr("Textbooks of %@", read.record.name.text)

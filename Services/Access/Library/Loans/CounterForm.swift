@@ -29,9 +29,11 @@ struct CounterForm {
     }
 
     func lend(_ visit: Visit) async throws -> Answer {
-        let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
+        let school = try visit.uuid("school")
+        let sent = try await visit.formReader()
         guard let person = sent[Self.inputs.reader] else { throw Problem.badRequest }
-        let (typed, counter) = (sent.spelling(of: Self.inputs.book), counter(school, visit))
+        let typed = sent.spelling(of: Self.inputs.book)
+        let counter = counter(school, visit)
         // The same form gives out the same book once, also where its first answer was lost.
         let id = sent.form.newID("loan to \(person.text) of \(typed)", of: school, token: "once", at: visit.now)
         let nothing = FieldErrors(Self.inputs.book, visit.tr("There is no such book in the catalogue."))
@@ -82,9 +84,11 @@ struct CounterForm {
 
     /// Takes a book back by its inventory number, whoever brings it, or by its ISBN if only one copy is out.
     func takeBack(_ visit: Visit) async throws -> Answer {
-        let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
+        let school = try visit.uuid("school")
+        let sent = try await visit.formReader()
         _ = try sent.read(Self.copy)
-        let (typed, counter) = (sent.spelling(of: Self.copy).trimmingCharacters(in: .whitespacesAndNewlines), counter(school, visit))
+        let typed = sent.spelling(of: Self.copy).trimmingCharacters(in: .whitespacesAndNewlines)
+        let counter = counter(school, visit)
         let nobody = FieldErrors(Self.copy, visit.tr("Nobody has a book with this number."))
         let several = FieldErrors(
             Self.copy, visit.tr("Several copies of this book are lent: type the inventory number, or find the reader."))

@@ -75,9 +75,11 @@ extension CounterPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), CounterForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = CounterForm.inputs
         // A refused loan names its reader as the search does.
-        let (search, searched) = (Self.query.reader, form.reader ?? visit.queryReader)
+        let search = Self.query.reader
+        let searched = form.reader ?? visit.queryReader
         var errors = FieldErrors()
         let asked = searched.read(search, noting: &errors) == nil ? "" : searched.spelling(of: search)
         let wanted = form.reader?[inputs.book] ?? ""
@@ -98,7 +100,8 @@ extension CounterPage {
         let address = Routes.address("/access/schools/{school}/library", school)
         self.address = address
         title = visit.tr("Library counter")
-        var (reader, found): (Reader?, [Somebody]) = (nil, [])
+        var reader: Reader? = nil
+        var found: [Somebody] = []
         switch read.found {
         case nil: break
         case .reader(let one): reader = one
@@ -159,7 +162,8 @@ extension CounterPage {
 
 extension CounterPage.ReaderPart {
     fileprivate init(_ reader: Reader, _ loans: [Loan], lost: [Loan], _ books: [Book], _ form: FormRenderer, isFocused: Bool) {
-        let (visit, input) = (form.visit, CounterForm.inputs.book)
+        let visit = form.visit
+        let input = CounterForm.inputs.book
         id = reader.id.text
         name = visit.name(reader)
         accent = reader.accent?.rawValue

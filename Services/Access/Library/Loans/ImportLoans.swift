@@ -70,7 +70,8 @@ struct ImportLoans {
             return Sentence("There is no book %@ in the catalogue.", number)
         }
         let loan = try counter.lend(.copy(copy.id), to: person, lentOn: Day(row["lent_on"]), until: Day(row["due_on"]), in: tx)
-        let (lent, due) = (CellValue.day.shown(loan.lentOn.iso), CellValue.day.shown(loan.dueOn.iso))
+        let lent = CellValue.day.shown(loan.lentOn.iso)
+        let due = CellValue.day.shown(loan.dueOn.iso)
         if row["due_on"].isEmpty {
             report.account.guess(Sentence("Where no day of return is written, the library's rules give it."))
         } else if row["due_on"] != loan.dueOn.iso {

@@ -36,7 +36,8 @@ struct OverduePage: Page {
 extension OverduePage {
     /// The whole school, for the librarian.
     init(forSchool visit: Visit, _ database: Database) async throws {
-        let (school, today) = (try visit.uuid("school"), visit.today)
+        let school = try visit.uuid("school")
+        let today = visit.today
         let read = try await database.read { tx in
             let loans = try Loan.overdue(at: school, on: today, in: tx)
             let leavers = try Leavers.all(of: school, in: tx)
@@ -60,7 +61,8 @@ extension OverduePage {
 
     /// One class, for its teacher.
     init(forClass visit: Visit, _ database: Database) async throws {
-        let (id, today) = (try visit.uuid("class"), visit.today)
+        let id = try visit.uuid("class")
+        let today = visit.today
         let read = try await database.read { tx -> (ClassRecord, [Loan], [UUID: Reader])? in
             guard let record = try Directory.schoolClass(id, in: tx) else { return nil }
             let pupils = try Directory.pupils(of: id, in: tx).map(\.id)

@@ -15,14 +15,19 @@ struct ProlongForm {
     let outbox: Outbox
 
     func prolong(_ visit: Visit) async throws -> Answer {
-        let (loan, today, outbox) = (try visit.uuid("loan"), visit.today, outbox)
+        let loan = try visit.uuid("loan")
+        let today = visit.today
+        let outbox = outbox
         let isDone = try await database.transaction { tx in try LibraryCounter.prolong(loan, on: today, outbox, in: tx) }
         return .seeOther(isDone ? "/access/library?done=prolonged" : "/access/library")
     }
 
     /// Prolongs the viewer's own loan. Another person's loan is not found.
     func prolongOwn(_ visit: Visit) async throws -> Answer {
-        let (loan, person, today, outbox) = (try visit.uuid("loan"), visit.viewer.personID, visit.today, outbox)
+        let loan = try visit.uuid("loan")
+        let person = visit.viewer.personID
+        let today = visit.today
+        let outbox = outbox
         let isDone = try await database.transaction { tx -> Bool in
             guard try Loan.person(of: loan, in: tx) == person else { throw Problem.notFound }
             return try LibraryCounter.prolong(loan, on: today, outbox, in: tx)

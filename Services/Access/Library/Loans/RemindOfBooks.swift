@@ -36,7 +36,8 @@ struct RemindOfBooks: RepeatedWork {
     }
 
     private func remind(_ school: SchoolRecord, at now: Date) async throws -> Int {
-        let (outbox, today) = (outbox, school.zone.day(of: now))
+        let outbox = outbox
+        let today = school.zone.day(of: now)
         return try await database.transaction { tx in
             let told = try tx.rows(
                 """

@@ -62,7 +62,8 @@ struct DoubtfulParents {
         let holdsAll = hasUnnumbered || strange.count * 2 > new.count
         var bad: [Int: BadLine] = [:]
         for (place, child) in new {
-            let (line, home) = (lines[place], child.className?.text ?? "—")
+            let line = lines[place]
+            let home = child.className?.text ?? "—"
             if let named = line.content.childsClass, named != child.className {
                 bad[place] = line.refused(
                     "The number %@ means %@, %@, but the row names %@. Correct the class, or add a column «Ребёнок» with the child's surname and name.",

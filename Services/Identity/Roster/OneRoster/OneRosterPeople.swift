@@ -168,7 +168,8 @@ struct OneRosterPeople {
 
     /// What cannot be read costs nobody his row.
     private mutating func contact(of user: OneRosterUser, known: KnownPeople.Person?) -> RosterContact {
-        let (phones, email) = ([user.row["sms"], user.row["phone"]].filter { !$0.isEmpty }, user.row["email"])
+        let phones = [user.row["sms"], user.row["phone"]].filter { !$0.isEmpty }
+        let email = user.row["email"]
         let read = RosterContact(phone: phones.lazy.compactMap { PhoneNumber($0)?.text }.first, email: EmailAddress(email)?.text)
         let unread = (read.phone == nil ? phones : []) + (read.email == nil ? [email] : [])
         account.skip(row: user.row.line, cells: unread, why: Sentence("This cannot be read as a phone number or an e-mail address."))

@@ -12,7 +12,8 @@ struct ProofRoutes: Sendable {
         book.form(
             "/identity/session/proof", .seeOneself, about: .oneself, inputs: ProofPage.fields,
             again: { visit, errors in
-                let (reader, fields) = (try await visit.formReader(), ProofPage.fields)
+                let reader = try await visit.formReader()
+                let fields = ProofPage.fields
                 return ProofPage(
                     visit, to: reader[fields.to] ?? "", back: reader[fields.back] ?? "", waiting: reader[fields.waiting] ?? "",
                     errors: errors)
@@ -21,7 +22,9 @@ struct ProofRoutes: Sendable {
     }
 
     private func prove(_ visit: Visit) async throws -> Answer {
-        let (fields, viewer, now) = (ProofPage.fields, visit.viewer, visit.now)
+        let fields = ProofPage.fields
+        let viewer = visit.viewer
+        let now = visit.now
         let (typed, to, back, waiting) = try await visit.formReader().read(fields.proof, fields.to, fields.back, fields.waiting)
         do {
             try await ProveAgain(personID: viewer.personID, sessionID: viewer.sessionID, typed: typed, address: visit.address, now: now)

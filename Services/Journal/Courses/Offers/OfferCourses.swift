@@ -18,7 +18,8 @@ struct OfferCourses {
     }
 
     func make(_ visit: Visit) async throws -> Answer {
-        let (school, reader) = (try visit.uuid("school"), try await visit.formReader())
+        let school = try visit.uuid("school")
+        let reader = try await visit.formReader()
         let address = try await database.transaction { tx -> String in
             let offer = try OfferForm(reader, nil, staff: try Self.staff(of: school, in: tx))
             // The same form sent twice makes it once; another name written into it after Back is another course.

@@ -23,7 +23,9 @@ struct OfferForm: Sendable {
     ///   - known: what holds where the form says nothing; nil for a new course.
     ///   - taken: how many have a place already.
     init(_ reader: FormReader, _ known: CourseOffer?, staff: [PersonRecord], taken: Int = 0) throws {
-        let (inputs, changeable, visit) = (Self.inputs, Self.inputs.changeable, reader.visit)
+        let inputs = Self.inputs
+        let changeable = Self.inputs.changeable
+        let visit = reader.visit
         let defaults = OfferInputs.Defaults(known, visit)
         var errors = FieldErrors()
         func read<Value>(_ input: Input<Value>, ifAbsent fallback: Value? = nil) -> Value? {
@@ -31,7 +33,8 @@ struct OfferForm: Sendable {
             return reader.read(input, noting: &errors)
         }
         func moment(_ day: Input<Day>, _ time: Input<TimeOfDay>, ifAbsent fallback: (day: Day, time: TimeOfDay)) -> Date? {
-            let (day, time) = (read(day, ifAbsent: fallback.day), read(time, ifAbsent: fallback.time))
+            let day = read(day, ifAbsent: fallback.day)
+            let time = read(time, ifAbsent: fallback.time)
             guard let day, let time else { return nil }
             return visit.zone.date(day, time)
         }

@@ -72,7 +72,8 @@ struct OfferInputs: Inputs {
     /// - Parameter known: the course that is changed; nil for a new one.
     func fields(_ form: FormRenderer, _ known: CourseOffer?, staff: [PersonRecord]) -> [Field] {
         let defaults = Defaults(known, form.visit)
-        let (title, about) = (form.field(changeable.title, known?.title), form.field(changeable.about, known?.about))
+        let title = form.field(changeable.title, known?.title)
+        let about = form.field(changeable.about, known?.about)
         let teacher = form.field(changeable.teacher, known?.teacherID, among: staff.map { ($0.id, $0.name.full) })
         let sizes = [form.field(changeable.smallest, defaults.smallest), form.field(changeable.largest, defaults.largest)]
         let closes = [form.field(changeable.closesDay, defaults.closes.day), form.field(changeable.closesTime, defaults.closes.time)]

@@ -63,7 +63,8 @@ extension OfferPage {
                 offer: offer, lists: lists, pupils: Dictionary(pupils.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
                 teacher: try Directory.person(offer.teacherID, in: tx)?.name.full, staff: staff)
         }
-        let (offer, staff) = (read.offer, read.staff)
+        let offer = read.offer
+        let staff = read.staff
         title = offer.title
         let words: [String?] = [offer.kind.text(visit), offer.audience(visit), read.teacher, offer.window(visit)]
         detail = words.compactMap(\.self).joined(separator: " · ")

@@ -38,8 +38,10 @@ struct ChooseCourse {
 
     /// Signs the pupil up. A repeated request changes nothing.
     func choose(_ visit: Visit) async throws -> Answer {
-        let (inputs, reader) = (Self.inputs, try await visit.formReader())
-        let (wanted, second) = (reader[inputs.period], reader[inputs.second])
+        let inputs = Self.inputs
+        let reader = try await visit.formReader()
+        let wanted = reader[inputs.period]
+        let second = reader[inputs.second]
         try await database.transaction { [outbox] tx in
             // Lessons are much to read: nobody waits for it.
             let (pupil, seen, _) = try Self.named(visit, in: tx)

@@ -107,7 +107,8 @@ struct AbsenceForms {
 
     /// A certificate comes when the illness is over: it is attached to the existing note.
     func attach(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("note"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("note")
         let files = try await visit.formReader().read(AbsenceInputs.files)
         try await database.transaction { tx in
             guard let note = try AbsenceNote.locked(id, of: child, in: tx), !note.isWithdrawn else { throw Problem.notFound }
@@ -119,7 +120,9 @@ struct AbsenceForms {
 
     /// A file on one of this child's notes.
     func file(_ visit: Visit) async throws -> Answer {
-        let (child, id, file) = (try visit.uuid("child"), try visit.uuid("note"), try visit.uuid("file"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("note")
+        let file = try visit.uuid("file")
         return try await database.read { tx in
             guard try !AbsenceNote.rows("id = \(id) and person_id = \(child)", in: tx).isEmpty else { throw Problem.notFound }
             return try AttachedFile.download(file, on: id, in: tx)
@@ -156,7 +159,8 @@ extension AbsenceForms {
     private static func text(_ reader: FormReader, _ schoolClass: UUID, _ timetable: SchoolTimetable) throws -> AbsenceText {
         let visit = reader.visit
         var errors = FieldErrors()
-        let (first, last) = (reader.read(inputs.firstLesson, noting: &errors), reader.read(inputs.lastLesson, noting: &errors))
+        let first = reader.read(inputs.firstLesson, noting: &errors)
+        let last = reader.read(inputs.lastLesson, noting: &errors)
         if let first, let last, last < first { errors[inputs.lastLesson] = visit.tr("The last lesson comes after the first.") }
         if first != nil || last != nil, let days = reader[inputs.days], days.lowerBound != days.upperBound {
             errors[inputs.days.last] = visit.tr("A part of a day is of one day only.")

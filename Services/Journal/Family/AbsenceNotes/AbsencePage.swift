@@ -77,7 +77,8 @@ extension AbsencePage {
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let notes = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
-            let (seesFiles, seesMeals) = (powers.may(.seeAbsenceFiles, child), powers.may(.seeMeals, child))
+            let seesFiles = powers.may(.seeAbsenceFiles, child)
+            let seesMeals = powers.may(.seeMeals, child)
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
                 sent: sent, meals: seesMeals ? try NoteMeals(of: record, today: visit.today, in: tx) : nil,
@@ -186,7 +187,8 @@ extension AbsenceFields {
         of child: UUID, _ schoolClass: UUID, _ timetable: SchoolTimetable, corrected note: AbsenceNote?, isRunning: Bool,
         _ form: FormRenderer
     ) {
-        let (inputs, visit) = (AbsenceForms.inputs, form.visit)
+        let inputs = AbsenceForms.inputs
+        let visit = form.visit
         address =
             note.map { Routes.address("/journal/children/{child}/absence/{note}", child, $0.id) }
             ?? Routes.address("/journal/children/{child}/absence", child)

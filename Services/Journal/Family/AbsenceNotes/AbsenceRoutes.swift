@@ -19,7 +19,9 @@ enum AbsenceRoutes {
             try await NotesInShort.answer($0, database, pages)
         }
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await AbsencePage(for: visit, database, errors: errors) }
-        let (most, inputs, files) = (AttachedFile.mostOfForm, AbsenceForms.inputs, AbsenceInputs.files)
+        let most = AttachedFile.mostOfForm
+        let inputs = AbsenceForms.inputs
+        let files = AbsenceInputs.files
         book.form("/journal/children/{child}/absence", .sendAbsenceNotes, about: child, most: most, inputs: inputs.and(files), again: again)
         {
             try await forms.send($0)

@@ -22,7 +22,8 @@ enum CalendarRoutes {
                 try await CalendarPage(for: visit, database, made: address, isFull: secret == nil), secret == nil ? .conflict : .ok)
         }
         book.post("/journal/children/{child}/calendar/{link}/end", .readCalendar, about: child) { visit in
-            let (id, link) = (try visit.uuid("child"), try visit.uuid("link"))
+            let id = try visit.uuid("child")
+            let link = try visit.uuid("link")
             try await database.transaction { try CalendarLink.end(link, of: id, for: visit.viewer.personID, in: $0) }
             return .seeOther(Routes.address("/journal/children/{child}/calendar", id))
         }

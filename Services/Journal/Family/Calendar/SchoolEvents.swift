@@ -20,7 +20,8 @@ enum SchoolEvents {
         let timetable = try SchoolTimetable.of(school: child.schoolID, only: schoolClass, in: transaction)
         let names = try TeacherNames(of: timetable, in: transaction)
         // Before the change of year the class had other pupils.
-        let (from, to) = (min(today, max(today - back, timetable.calendar.lastTurn ?? today - back)), today + ahead)
+        let from = min(today, max(today - back, timetable.calendar.lastTurn ?? today - back))
+        let to = today + ahead
         let written = try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction)
         let groups = try OwnGroups.of([child.id], in: transaction)
         let due = try DueHomework.of(child.id, in: schoolClass, from: from, to: to, timetable, groups, in: transaction)

@@ -34,7 +34,9 @@ struct DiaryReading: Sendable {
     private var releases = Releases.none
 
     init(of id: UUID, week monday: Day, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let (viewer, today, sunday) = (visit.viewer, visit.today, monday + 6)
+        let viewer = visit.viewer
+        let today = visit.today
+        let sunday = monday + 6
         // Remarks and absences are topics of their own: the one decision is asked anew for them. This reads the children too.
         powers = try Directory.powers(of: viewer, about: [id], at: visit.now, on: today, in: tx)
         guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }

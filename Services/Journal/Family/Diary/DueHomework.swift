@@ -110,7 +110,8 @@ struct DueHomework: Sendable {
     ) -> DueHomework {
         var tasks: [Day: [(place: Place?, task: Task)]] = [:]
         for given in all {
-            let (lesson, task) = (given.lesson, given.task)
+            let lesson = given.lesson
+            let task = given.task
             let part = lesson.groupID.flatMap { timetable.part($0) }
             func isHis(on day: Day) -> Bool {
                 lesson.groupID == nil || task.isOwn

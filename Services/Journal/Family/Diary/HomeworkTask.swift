@@ -72,7 +72,8 @@ struct TickHomework {
     let database: Database
 
     func answer(_ visit: Visit) async throws -> Answer {
-        let (child, lesson) = (try visit.uuid("child"), try visit.uuid("lesson"))
+        let child = try visit.uuid("child")
+        let lesson = try visit.uuid("lesson")
         guard visit.viewer.isPupil, visit.viewer.personID == child else { throw Problem.notFound }
         let reader = try await visit.formReader()
         let isDone = reader[Self.inputs.isDone] ?? true

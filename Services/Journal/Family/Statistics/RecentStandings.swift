@@ -42,12 +42,14 @@ struct StandingWeeks: Sendable, Equatable {
                 person: row["person_id"], subject: row["subject"], now: Standing.Sum(marks: row["marks"], weights: row["weights"]),
                 before: Standing.Sum(marks: row["earlier_marks"], weights: row["earlier_weights"]), holdsUntil: row["holds_until"])
         }
-        var (now, before) = ([UUID: Standing](), [UUID: Standing]())
+        var now = [UUID: Standing]()
+        var before = [UUID: Standing]()
         for one in sums {
             if one.now.weights > 0 { now[one.person, default: Standing()].subjects[one.subject] = one.now }
             if one.before.weights > 0 { before[one.person, default: Standing()].subjects[one.subject] = one.before }
         }
-        let (places, earlier) = (Standing.places(in: now), Standing.places(in: before))
+        let places = Standing.places(in: now)
+        let earlier = Standing.places(in: before)
         pupils = now.reduce(into: [:]) { pupils, entry in
             let (person, own) = entry
             pupils[person] = places[person].map {

@@ -74,7 +74,8 @@ extension StatisticsPage {
     private static func marks(_ read: Reading, _ visit: Visit) -> [Figure] {
         let nothing = visit.tr("no data")
         func change(_ steps: Int) -> String? { steps == 0 ? nil : steps > 0 ? "▲ \(steps)" : "▼ \(-steps)" }
-        let (own, among) = (read.weeks.pupils[read.child.id], read.weeks.pupils.count)
+        let own = read.weeks.pupils[read.child.id]
+        let among = read.weeks.pupils.count
         return [
             Figure(
                 title: visit.tr("Place in the school"), value: own.map { visit.tr("%@ of %@", $0.place, among) } ?? nothing,

@@ -42,13 +42,16 @@ struct HomeworkForms {
             book.get(path + "/{task}/files/{file}", .enterLessons, about: about) { try await forms.file($0) }
         }
         book.get("/journal/children/{child}/extra-homework/{task}/files/{file}", .seeDiary, about: .child(parameter: "child")) { visit in
-            let (child, task, file) = (try visit.uuid("child"), try visit.uuid("task"), try visit.uuid("file"))
+            let child = try visit.uuid("child")
+            let task = try visit.uuid("task")
+            let file = try visit.uuid("file")
             return try await database.read { try ExtraHomework.download(file, of: task, for: child, in: $0) }
         }
     }
 
     private func give(_ visit: Visit) async throws -> Answer {
-        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        let inputs = Self.inputs
+        let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
             let lesson = try TaughtLesson(visit, in: tx)
             var errors = FieldErrors()
@@ -104,7 +107,8 @@ struct HomeworkForms {
     }
 
     private func file(_ visit: Visit) async throws -> Answer {
-        let (task, file) = (try visit.uuid("task"), try visit.uuid("file"))
+        let task = try visit.uuid("task")
+        let file = try visit.uuid("file")
         return try await database.read { tx in
             let lesson = try TaughtLesson(visit, in: tx)
             guard try ExtraHomework.of(lesson.key, in: tx).contains(where: { $0.id == task }) else { throw Problem.notFound }

@@ -12,7 +12,8 @@ struct AwayHints: Sendable {
     let isGateInUse: Bool
 
     init(_ lesson: KeypadLesson, _ releases: Releases, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let (day, all) = (lesson.key.day, lesson.learners.pupils)
+        let day = lesson.key.day
+        let all = lesson.learners.pupils
         var passed: [UUID]?
         if day == visit.today, lesson.begins <= visit.now {
             let ends = lesson.bell.map { visit.zone.date(day, $0.ends) } ?? visit.now

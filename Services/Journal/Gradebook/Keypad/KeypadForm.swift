@@ -25,7 +25,8 @@ struct KeypadForm {
     }
 
     private func press(_ visit: Visit) async throws -> Answer {
-        let (inputs, reader) = (PressKey.inputs, try await visit.formReader())
+        let inputs = PressKey.inputs
+        let reader = try await visit.formReader()
         if let teacher = reader[inputs.teacher], teacher != visit.viewer.personID { throw Problem.notFound }
         let refusal: PressKey.Refusal
         do {

@@ -120,7 +120,8 @@ extension KeypadPage {
 
     /// - Parameter sent: the press that the page answers.
     init(for visit: Visit, _ database: Database, sent: FormReader? = nil, refusal: PressKey.Refusal? = nil) async throws {
-        let (inputs, asked) = (PressKey.inputs, sent ?? visit.queryReader)
+        let inputs = PressKey.inputs
+        let asked = sent ?? visit.queryReader
         let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
         let lesson = read.lesson
         title = "\(lesson.learners.title) \(lesson.slot.subject)"
@@ -196,7 +197,8 @@ extension KeypadPage {
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let lesson = try KeypadLesson(visit, isWriting: false, in: tx)
-            let (learners, day) = (lesson.learners, lesson.key.day)
+            let learners = lesson.learners
+            let day = lesson.key.day
             self.lesson = lesson
             releases = try Releases(of: learners.pupils.map(\.id), from: day, to: day, in: tx)
             hints = try AwayHints(lesson, releases, visit, in: tx)
@@ -208,7 +210,8 @@ extension KeypadPage {
         }
 
         func strip(_ visit: Visit) -> Strip {
-            let (away, all) = (hints.pupils, lesson.learners.pupils)
+            let away = hints.pupils
+            let all = lesson.learners.pupils
             if !away.isEmpty, lesson.lock.mayWrite {
                 let names = away.prefix(shownNames).map { pupil -> String in
                     guard let surname = pupil.name?.surname else { return pupil.pupilCode }

@@ -16,8 +16,11 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
     let time: HomeworkTime
 
     init(_ lesson: KeypadLesson, _ offer: PlanOffer, _ load: HomeworkLoad, _ visit: Visit) {
-        let (inputs, form) = (GradebookForm.inputs, FormRenderer(for: visit, typed: nil))
-        let (learners, key, slot) = (lesson.learners, lesson.key, lesson.slot)
+        let inputs = GradebookForm.inputs
+        let form = FormRenderer(for: visit, typed: nil)
+        let learners = lesson.learners
+        let key = lesson.key
+        let slot = lesson.slot
         let label = load.due.map { visit.tr("Homework for %@", visit.format.date($0)) }
         address = learners.address(key.day, slot.number)
         subject = slot.subject

@@ -65,7 +65,8 @@ struct LessonPress: Sendable {
         _ name: (id: UUID, token: UUID), _ cells: [UUID: CellEntry], place: Int, in lesson: KeypadLesson, by teacher: UUID, at now: Date,
         in tx: borrowing Transaction
     ) throws {
-        let (id, pupils) = (lesson.key.lessonID, cells.sorted { $0.key < $1.key })
+        let id = lesson.key.lessonID
+        let pupils = cells.sorted { $0.key < $1.key }
         try tx.execute(
             """
             insert into lesson_press (lesson_id, step, person_id, place, id, token, was, became, pressed_by, pressed_at)

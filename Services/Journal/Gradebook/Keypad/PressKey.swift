@@ -136,7 +136,10 @@ struct PressKey {
     }
 
     private func write(_ cells: [UUID: CellEntry], place: Int, work: LessonWork? = nil, in tx: borrowing Transaction) throws {
-        let (lock, form, key, written) = (lesson.lock, reader.form, lesson.key, lesson.written)
+        let lock = lesson.lock
+        let form = reader.form
+        let key = lesson.key
+        let written = lesson.written
         if let errors = try lock.refusal(form, visit)
             ?? lock.refusal(form, changing: [place: cells], lesson.cells, of: key.lessonID, in: tx)
         {

@@ -49,13 +49,15 @@ struct RemarkForm {
 
     func write(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        let inputs = Self.inputs
+        let reader = try await visit.formReader()
         var errors = FieldErrors()
         guard let text = reader.read(inputs.text, noting: &errors) else {
             return .page(try await RemarkPage(for: visit, database, typed: reader.form, errors: errors), .unprocessableContent)
         }
         let id = reader.form.newID("remark", of: child, token: inputs.token.name, at: visit.now)
-        let (corrected, lesson) = (reader[inputs.corrected], reader[inputs.lesson])
+        let corrected = reader[inputs.corrected]
+        let lesson = reader[inputs.lesson]
         let isForParentsOnly = inputs.isForParentsOnly(reader)
         let outcome = try await database.transaction { [outbox] tx -> WriteRemark.Outcome in
             let (record, timetable, groups) = try Self.pupil(child, in: tx)
@@ -82,7 +84,8 @@ struct RemarkForm {
     }
 
     func correct(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("remark"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("remark")
         let reader = try await visit.formReader()
         var errors = FieldErrors()
         guard let text = reader.read(Self.inputs.text, noting: &errors) else {

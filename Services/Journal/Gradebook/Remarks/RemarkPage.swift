@@ -76,7 +76,8 @@ extension RemarkPage {
         let child = try visit.uuid("child")
         let today = visit.today
         let viewer = visit.viewer
-        let (inputs, form) = (RemarkForm.inputs, FormRenderer(for: visit, typed: typed, errors: errors))
+        let inputs = RemarkForm.inputs
+        let form = FormRenderer(for: visit, typed: typed, errors: errors)
         let asked = corrected ?? visit.query(Self.query.corrected)
         let lessonKey = form.reader?[inputs.lesson] ?? visit.query(Self.query.lesson) ?? ""
         let (record, remarks, slot) = try await database.read { tx in

@@ -15,7 +15,8 @@ enum WhenOrderChanges {
 
     static func remember(_ received: [Received<PupilOrderChanged>], in tx: borrowing Transaction) throws {
         let lines = received.map(\.event)
-        let (kinds, reasons): ([String], [String?]) = (lines.map(\.kind.rawValue), lines.map(\.reason?.rawValue))
+        let kinds: [String] = lines.map(\.kind.rawValue)
+        let reasons: [String?] = lines.map(\.reason?.rawValue)
         try tx.execute(
             """
             insert into pupil_order as known (id, version, told_at, school_id, person_id, kind, effective_on, number, signed_on,

@@ -89,7 +89,8 @@ struct ClassToday: Sendable {
         }
 
         func today(of schoolClass: UUID, _ timetable: SchoolTimetable) -> ClassToday {
-            let (children, written) = (children[schoolClass] ?? [], written[schoolClass] ?? [:])
+            let children = children[schoolClass] ?? []
+            let written = written[schoolClass] ?? [:]
             let ids = Set(children.map(\.id))
             let notes = notes.filter { ids.contains($0.personID) }
             let timed = timetable.slots(of: schoolClass, on: day, written: Array(written.values)).compactMap { slot in

@@ -34,7 +34,9 @@ struct GiveReason {
     /// A reason is the note's if confirming it wrote the reason, or if a teacher saved it after the note was sent: the gradebook fills it in.
     /// - Parameter old: the note as it was before the change, which is already saved.
     static func takeBack(of old: AbsenceNote, in transaction: borrowing Transaction, outbox: Outbox) throws {
-        let (person, term, reason) = (old.personID, old.term, old.registerReason)
+        let person = old.personID
+        let term = old.term
+        let reason = old.registerReason
         let standing = try AbsenceNote.standing(of: [person], from: term.from, to: term.until, in: transaction)
             .filter { $0.registerReason == reason }
         let stale = try transaction.rows(

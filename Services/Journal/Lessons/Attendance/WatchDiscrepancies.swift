@@ -44,7 +44,8 @@ struct WatchDiscrepancies {
     private func watch(
         _ today: ClassToday, _ known: [UUID: Known], at now: Date, in transaction: borrowing Transaction
     ) throws -> [DiscrepancyChanged] {
-        let (day, time) = (zone.day(of: now), zone.timeOfDay(of: now))
+        let day = zone.day(of: now)
+        let time = zone.timeOfDay(of: now)
         var open: [UUID: (person: UUID, found: Discrepancy)] = [:]
         for (child, pupilDay) in today.pupils {
             guard let found = pupilDay.discrepancy(at: time) else { continue }

@@ -29,10 +29,12 @@ struct BookEntries: Sendable {
 
     /// - Parameter own: the pupils of the class, for its book; nil where a group of several classes has all its pupils.
     init(_ subjects: [TaughtSubject], _ shown: ClassPeriod, only own: Set<UUID>?, in tx: borrowing Transaction) throws {
-        let (schoolClass, period) = (shown.record.id, shown.period)
+        let schoolClass = shown.record.id
+        let period = shown.period
         let withOtherClasses = own == nil
         let taught = subjects.filter { !$0.written.isEmpty }
-        let (groups, lessons) = (taught.compactMap(\.group), taught.flatMap(\.written).map(\.id))
+        let groups = taught.compactMap(\.group)
+        let lessons = taught.flatMap(\.written).map(\.id)
         let classes = Set(groups.flatMap(\.classIDs) + [schoolClass]).sorted()
         let all = try Directory.stays(inClasses: classes, in: tx)
         let stays = Dictionary(grouping: all, by: \.personID)

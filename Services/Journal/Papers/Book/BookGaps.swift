@@ -28,7 +28,8 @@ struct BookGaps: Encodable, Sendable, Equatable {
 
 extension BookGaps {
     static func all(of shown: ClassPeriod, _ visit: Visit, in tx: borrowing Transaction) throws -> [BookGaps] {
-        let (subjects, roll) = (try TaughtSubject.all(of: shown, in: tx), try Roll(ofClass: shown.record.id, in: tx))
+        let subjects = try TaughtSubject.all(of: shown, in: tx)
+        let roll = try Roll(ofClass: shown.record.id, in: tx)
         let powers = try Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx)
         let pupils = roll.pupils(from: shown.period.firstDay, to: shown.period.lastDay).sorted()
         let owed: [UUID] = try tx.rows(
@@ -38,7 +39,8 @@ extension BookGaps {
             """, as: UUID.self)
         var found: [String: [Gap]] = [:]
         for one in subjects {
-            let (home, group) = (one.group?.classIDs.first ?? shown.record.id, one.group?.id)
+            let home = one.group?.classIDs.first ?? shown.record.id
+            let group = one.group?.id
             let mayWrite = MayWrite(powers, group ?? home).allows(subject: one.subject)
             func gap(_ what: String, _ places: [(day: Day, number: Int)]) -> Gap? {
                 let links = places.prefix(mostLinks).map {

@@ -67,7 +67,8 @@ struct SubjectSpreads {
     private func marks(_ pupils: [ChildRecord], _ lessons: [WrittenLesson], _ term: StudyPeriods.Period, results: [ResultPart])
         -> DataTable
     {
-        let (rolls, spare) = (entries.rolls(of: subject), Self.lessonsOfSpread - lessons.count)
+        let rolls = entries.rolls(of: subject)
+        let spare = Self.lessonsOfSpread - lessons.count
         let titles = lessons.map(\.day.short) + Array(repeating: "", count: spare) + results.map { shown.parts.columnTitle($0, visit) }
         let rows = pupils.enumerated().map { index, pupil in
             var cells: [TableCell] = [.number(index + 1), .text(name(of: pupil, in: term, rolls))]

@@ -62,7 +62,9 @@ extension TaughtSubject {
 
     /// By subject and group.
     static func all(of shown: ClassPeriod, in tx: borrowing Transaction) throws -> [TaughtSubject] {
-        let (schoolClass, timetable, period) = (shown.record.id, shown.plan.timetable, shown.period)
+        let schoolClass = shown.record.id
+        let timetable = shown.plan.timetable
+        let period = shown.period
         let begin = timetable.calendar.notBeforeHorizon(period.starts)
         let lessons = try WrittenLesson.of(schoolClass, from: begin, to: period.ends, in: tx).values
             .filter { $0.number != ClubLessons.number }.sorted { ($0.day, $0.number) < ($1.day, $1.number) }
@@ -76,7 +78,8 @@ extension TaughtSubject {
                     Key(subject: subject, group: group), default: TaughtSubject(subject: subject, group: groups.first { $0.id == group })])
         }
         let byDay = Dictionary(grouping: lessons, by: \.day)
-        var (held, counted) = (Set<UUID>(), Set<UUID>())
+        var held = Set<UUID>()
+        var counted = Set<UUID>()
         for day in period.starts...max(period.starts, period.ends) {
             for slot in timetable.plan(of: schoolClass, on: day) {
                 let id = slot.key(in: schoolClass, on: day).lessonID

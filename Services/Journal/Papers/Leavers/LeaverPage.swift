@@ -45,7 +45,8 @@ extension LeaverPage {
             advice = visit.tr("The school signs and seals both papers, and hands them out with the personal file.")
         }
         schools = leaver.leavings.map { leaving in
-            let (home, order) = (leaving.schoolID, leaving.order?.paper)
+            let home = leaving.schoolID
+            let order = leaving.order?.paper
             let facts = ["\(visit.tr("Time of study")): \(leaving.times(visit))", order?.asOrder(visit), leaving.order?.elsewhere]
             return FormerSchool(
                 name: records.first { $0.id == home }?.name ?? "", facts: facts.compactMap(\.self).joined(separator: " · "),

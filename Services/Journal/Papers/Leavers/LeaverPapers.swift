@@ -38,7 +38,9 @@ struct LeaverPapers: Sendable {
 
     init(_ leaver: Leaver, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let leaving = leaver.leavings.first else { throw Problem.notFound }
-        let (child, school, lastDay) = (leaver.child, leaving.schoolID, leaving.lastDay)
+        let child = leaver.child
+        let school = leaving.schoolID
+        let lastDay = leaving.lastDay
         let timetable = try SchoolTimetable.of(school: school, in: tx)
         let common = StudyPeriods(timetable.calendar, grade: nil, today: lastDay)
         let concluded = leaving.order?.year.flatMap { common.period("\($0)") }

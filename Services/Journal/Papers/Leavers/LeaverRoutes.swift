@@ -12,7 +12,8 @@ struct LeaverRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         // About the school, because staff reach no child who has left.
-        let (school, child) = (RouteSubject.school(parameter: "school"), RouteSubject.child(parameter: "child"))
+        let school = RouteSubject.school(parameter: "school")
+        let child = RouteSubject.child(parameter: "child")
         book.page("/journal/schools/{school}/leavers/{pupil}", .keepOrders, about: school) { visit in
             try await database.read { try LeaverPage(Leaver.ofSchool(visit, in: $0), school: visit.uuid("school"), visit, in: $0) }
         }

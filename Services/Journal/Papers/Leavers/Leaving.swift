@@ -24,7 +24,8 @@ struct Leaving: Sendable, Equatable {
     ///   - all: his stays in any school, oldest first.
     ///   - lines: his orders of any school, oldest first.
     init?(school: UUID, stays all: [ClassStay], orders lines: [PupilOrder]) {
-        let (stays, own) = (all.filter { $0.schoolID == school }, lines.filter { $0.schoolID == school })
+        let stays = all.filter { $0.schoolID == school }
+        let own = lines.filter { $0.schoolID == school }
         guard let stay = stays.last else { return nil }
         let order: PupilOrder?
         if let until = stay.until {
@@ -83,7 +84,8 @@ struct Leaver: Sendable {
 
     /// The child of the path. Staff who may read his marks get no papers here: those of a former school are not theirs.
     static func ofFamily(_ visit: Visit, in tx: borrowing Transaction) throws -> Leaver {
-        let (id, viewer) = (try visit.uuid("child"), visit.viewer)
+        let id = try visit.uuid("child")
+        let viewer = visit.viewer
         let own = viewer.isPupil ? [viewer.personID] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx).map(\.id)
         guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
         let all = own.contains(id) && child.name != nil ? try Leaving.all(of: id, in: tx) : []

@@ -20,10 +20,12 @@ extension PlanColumns {
     ///
     /// - Parameter second: the head's second row. A title with nothing above it belongs to the title on its left.
     init?(_ first: [String], _ second: [String] = []) {
-        var (titles, roles): ([String], [Role?]) = ([], [])
+        var titles: [String] = []
+        var roles: [Role?] = []
         var above = ""
         for index in 0..<max(first.count, second.count) {
-            let (top, below) = (first.dropFirst(index).first ?? "", second.dropFirst(index).first ?? "")
+            let top = first.dropFirst(index).first ?? ""
+            let below = second.dropFirst(index).first ?? ""
             if !top.isEmpty || below.isEmpty { above = top }
             titles.append("\(above) \(below)".oneLine)
             roles.append(Self.role(of: titles[index]) ?? (Self.role(of: above) == .date ? .date : nil))

@@ -42,7 +42,8 @@ struct PlanTable {
     ///   - merges: by the index of the row.
     ///   - given: the columns of a table without a head.
     mutating func read(_ rows: [Sheet.Row], merges: [Int: [Sheet.Merge]], columns given: PlanColumns?) throws(FileRefused) {
-        var (index, hasHead) = (0, given != nil)
+        var index = 0
+        var hasHead = given != nil
         while index < rows.count {
             let row = rows[index]
             let isLesson = hasHead && (columns.roles.count == 1 || numbers(of: row) != nil)
@@ -153,13 +154,15 @@ struct PlanTable {
     private mutating func isSection(_ row: Sheet.Row, label: Int, number: PlanWords.Numbers?, merges: [Sheet.Merge], next: Sheet.Row?)
         -> Bool
     {
-        let (text, topic) = (row[label], columns[.topic] ?? 0)
+        let text = row[label]
+        let topic = columns[.topic] ?? 0
         if label != topic {
             return row[topic].isEmpty && label < topic && (number == nil || label == columns[.section])
                 || row[topic].isEmpty && number == nil && PlanWords.looksLikeSection(text)
                 || PlanWords.hours(row[topic]) != nil && number == nil
         }
-        let (own, nextNumber) = (cell(.number, of: row).foldedWords, next.map { cell(.number, of: $0).foldedWords } ?? [])
+        let own = cell(.number, of: row).foldedWords
+        let nextNumber = next.map { cell(.number, of: $0).foldedWords } ?? []
         // «II», or «2» above «2.1».
         if own.count == 1,
             PlanWords.isRoman(own[0]) || nextNumber.count == 2 && nextNumber[0] == own[0] && next.flatMap(numbers)?.count == 1

@@ -59,7 +59,8 @@ struct WordRows {
 
     /// The two rows of a head with a cell for each column.
     private static func widened(_ first: [String], _ second: [String]) -> ([String], [String]) {
-        var (top, below): ([String], [String]) = ([], [])
+        var top: [String] = []
+        var below: [String] = []
         // A browser leaves out the cells of the second row that the first covers.
         if second.count < first.count, !second.contains("") {
             for title in first {
@@ -70,7 +71,8 @@ struct WordRows {
             }
             return (top, below)
         }
-        var (titles, missing) = (first[...], second.count - first.count)
+        var titles = first[...]
+        var missing = second.count - first.count
         for (before, title) in zip([""] + second, second) {
             let sharesTitle =
                 missing > 0 && !title.isEmpty && !before.isEmpty && PlanColumns.isOfDate(title) == PlanColumns.isOfDate(before)
@@ -81,7 +83,8 @@ struct WordRows {
     }
 
     private mutating func read(_ line: Sheet.Row, below columns: PlanColumns) {
-        let (width, isNumbered) = (columns.roles.count, columns[.number] == 0)
+        let width = columns.roles.count
+        let isNumbered = columns[.number] == 0
         func isNumber(_ cell: String) -> Bool { isNumbered && cell.first?.isNumber == true && PlanWords.numbers(cell) != nil }
         func standsAlone(_ cells: [String]) -> Bool {
             cells.first { !$0.isEmpty }.map { PlanWords.looksLikeSection($0) || PlanWords.isTotal($0) || PlanWords.namesPeriod($0) }

@@ -29,7 +29,8 @@ struct PlanBooks: Sendable {
     let isHead: Bool
 
     init(of school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let (reader, today) = (visit.viewer.personID, visit.today)
+        let reader = visit.viewer.personID
+        let today = visit.today
         let timetable = try SchoolTimetable.of(school: school, in: tx)
         let powers = try Directory.groupPowers(of: visit.viewer, on: today, in: tx)
         let classes = try Directory.classes(ofSchool: school, in: tx).sorted { $0.name < $1.name }

@@ -15,7 +15,8 @@ struct PlanForms {
 
     /// Reads a plan and shows it. Nothing follows it yet.
     func upload(_ visit: Visit) async throws -> Answer {
-        let (inputs, reader) = (PlanInputs.upload, try await visit.formReader())
+        let inputs = PlanInputs.upload
+        let reader = try await visit.formReader()
         let first = try await database.read { try PlannedBook(visit, in: $0) }
         guard first.entry.mayChange else { throw PlannedBook.notHis }
         let (text, sent) = try reader.read(inputs.text, inputs.file)
@@ -129,7 +130,8 @@ struct PlanForms {
     }
 
     func setLimit(_ visit: Visit) async throws -> Answer {
-        let (school, minutes) = (try visit.uuid("school"), try await visit.formReader().read(PlanInputs.firstGrade))
+        let school = try visit.uuid("school")
+        let minutes = try await visit.formReader().read(PlanInputs.firstGrade)
         try await database.transaction { tx in
             _ = try tx.execute(
                 """

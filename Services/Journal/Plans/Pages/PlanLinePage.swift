@@ -33,7 +33,8 @@ extension PlanLinePage {
     private static let pastLessons = 10
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (inputs, form) = (PlanInputs.correcting, try await FormRenderer(for: visit, errors: errors))
+        let inputs = PlanInputs.correcting
+        let form = try await FormRenderer(for: visit, errors: errors)
         let number = visit.query(PlanInputs.line) ?? 1
         let (planned, course, stored, text) = try await database.read { tx in
             let planned = try PlannedBook(visit, in: tx)
@@ -43,7 +44,8 @@ extension PlanLinePage {
             else { throw Problem.notFound }
             return (planned, course, plan, line)
         }
-        let (book, query): (PlanYear.Book, TeacherAddress.Query) = (planned.book, ["subject": planned.book.subject, "line": number])
+        let book: PlanYear.Book = planned.book
+        let query: TeacherAddress.Query = ["subject": planned.book.subject, "line": number]
         title = visit.tr("Topic № %@", number)
         heading = planned.title
         back = planned.address(line: number)

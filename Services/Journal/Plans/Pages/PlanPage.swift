@@ -59,7 +59,9 @@ extension PlanPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { try Reading(visit, in: $0) }
-        let (planned, book, year) = (read.planned, read.planned.book, read.planned.year)
+        let planned = read.planned
+        let book = read.planned.book
+        let year = read.planned.year
         title = visit.tr("Lesson plan")
         heading = planned.title
         gradebook = TeacherAddress.gradebook(book.classID, book.subject, nil, nil, group: book.groupID)

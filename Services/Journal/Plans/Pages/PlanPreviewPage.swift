@@ -34,7 +34,8 @@ struct PlanPreviewPage: Page {
 
 extension PlanPreviewPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (inputs, form) = (PlanInputs.taking, try await FormRenderer(for: visit, errors: errors))
+        let inputs = PlanInputs.taking
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (planned, stored, read, start) = try await database.read { tx in
             let planned = try PlannedBook(visit, in: tx)
             guard planned.entry.mayChange else { throw PlannedBook.notHis }
@@ -42,7 +43,8 @@ extension PlanPreviewPage {
             let lines = try PlanLine.of(plan.id, in: tx)
             return (planned, plan, lines, try planned.start(of: planned.book, in: plan, lines, today: visit.today, in: tx))
         }
-        let (course, year) = (start.course(), planned.year)
+        let course = start.course()
+        let year = planned.year
         title = visit.tr("Preview of the plan")
         heading = planned.title
         summary = visit.tr("Lessons in the plan: %@. In the timetable of the year: %@.", stored.count, course.lessons.count)

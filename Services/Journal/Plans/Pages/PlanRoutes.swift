@@ -6,7 +6,9 @@ import Web
 /// The addresses of lesson plans. A whole class is a group too, so `{group}` names either.
 enum PlanRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
-        let (forms, group, subject) = (PlanForms(database: database), RouteSubject.group(parameter: "group"), PlannedBook.subject)
+        let forms = PlanForms(database: database)
+        let group = RouteSubject.group(parameter: "group")
+        let subject = PlannedBook.subject
         book.page("/journal/plans", .enterLessons, about: .anySchool, inputs: PlanInputs.shownClass.and(Input.saved)) {
             try await PlansPage(for: $0, database)
         }

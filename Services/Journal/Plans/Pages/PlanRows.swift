@@ -27,7 +27,8 @@ struct PlanRows: Encodable, Sendable, Equatable {
     init(_ lines: [PlanLine], _ course: PlanCourse, held: Set<PlanLesson>, current: Int? = nil, _ visit: Visit, address: (Int) -> String?) {
         let next = course.lessons.first { $0.day >= visit.today }.flatMap(course.lines)?.lowerBound
         rows = lines.enumerated().map { index, line in
-            let (number, lesson) = (index + 1, course.lesson(of: index + 1))
+            let number = index + 1
+            let lesson = course.lesson(of: index + 1)
             let tag: Tag? =
                 if course.lessonOfLine[number] == nil {
                     .alarm(visit.tr("no lesson is left"))

@@ -66,7 +66,8 @@ extension PlansPage {
         let year = try PlanYear(
             of: Set(entries.map(\.book.classID)).sorted(), books.timetable, with: visit.today, today: visit.today, in: tx)
         return entries.filter { !year.isDivided($0.book) }.map { entry in
-            let (book, title) = (entry.book, "\(entry.title) \(entry.book.subject)")
+            let book = entry.book
+            let title = "\(entry.title) \(entry.book.subject)"
             guard let progress = PlanProgress(book, of: book.classID, year, today: visit.today) else {
                 let address = Routes.address("/journal/groups/{group}/plan/new", book.id, query: ["subject": book.subject])
                 return Row(title: title, progress: nil, tag: .plain(visit.tr("no plan")), address: address)

@@ -30,7 +30,9 @@ extension AchievementFields {
         address: String, _ section: AchievementSection, correcting achievement: Achievement? = nil, teachers: [PersonRecord],
         _ renderer: FormRenderer
     ) {
-        let (inputs, adding, visit) = (AchievementForms.inputs, AchievementInputs.adding, renderer.visit)
+        let inputs = AchievementForms.inputs
+        let adding = AchievementInputs.adding
+        let visit = renderer.visit
         self.address = address
         self.section = section.id.text
         let isCourse = section.kind == .presence

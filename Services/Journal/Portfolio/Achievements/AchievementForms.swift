@@ -31,7 +31,8 @@ struct AchievementForms {
             var errors = FieldErrors()
             let results = Self.results(reader, in: section, noting: &errors)
             let text = try AchievementText(reader, in: section, teachers: teachers, besides: errors)
-            let (isStaff, name) = (try Self.isStaff(visit, about: child, in: tx), try Self.name(visit, in: tx))
+            let isStaff = try Self.isStaff(visit, about: child, in: tx)
+            let name = try Self.name(visit, in: tx)
             // The same form sent twice adds it once; something else written into it after Back is added, too.
             let person = visit.viewer.personID
             let what = "achievement \(child.text) \(text.title) \(text.subject ?? "")"
@@ -76,7 +77,8 @@ struct AchievementForms {
     }
 
     func correct(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
         let reader = try await visit.formReader()
         let done = try await database.transaction { tx -> PortfolioDone in
             let achievement = try Achievement.locked(id, of: child, in: tx)
@@ -99,7 +101,8 @@ struct AchievementForms {
 
     /// Fills a round, changes it or empties it (PF-08).
     func fill(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
         let reader = try await visit.formReader()
         let (section, done) = try await database.transaction { tx -> (UUID, PortfolioDone) in
             let achievement = try Achievement.locked(id, of: child, in: tx)
@@ -133,7 +136,8 @@ struct AchievementForms {
 
     /// Deletes an achievement. A repeated request changes nothing.
     func remove(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
         let isLocked = try await database.transaction { tx -> Bool in
             let isStaff = try Self.isStaff(visit, about: child, in: tx)
             try tx.execute("delete from achievement where id = \(id) and person_id = \(child) and (\(isStaff) or confirmed_at is null)")
@@ -146,7 +150,8 @@ struct AchievementForms {
 
     /// A teacher confirms an achievement with all its rounds, if it is still the version that he has read.
     func confirm(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
         let reader = try await visit.formReader()
         let (schoolClass, done) = try await database.transaction { tx -> (UUID?, PortfolioDone) in
             let achievement = try Achievement.locked(id, of: child, in: tx)
@@ -173,7 +178,8 @@ struct AchievementForms {
 
     /// A teacher returns an achievement to the family with a reason.
     func giveBack(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
         let reason = try await visit.formReader().read(AchievementInputs.reason)
         let done = try await database.transaction { tx -> PortfolioDone in
             guard try Achievement.locked(id, of: child, in: tx).isUnconfirmed else { return .changed }
@@ -184,7 +190,9 @@ struct AchievementForms {
     }
 
     func file(_ visit: Visit) async throws -> Answer {
-        let (child, id, file) = (try visit.uuid("child"), try visit.uuid("achievement"), try visit.uuid("file"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
+        let file = try visit.uuid("file")
         return try await database.read { tx in
             guard try Achievement.one(id, of: child, in: tx) != nil else { throw Problem.notFound }
             return try AttachedFile.download(file, on: id, in: tx)

@@ -61,7 +61,8 @@ extension AchievementPage {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("achievement")
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
@@ -76,7 +77,8 @@ extension AchievementPage {
                 teachers: teachers + (preparer.map { one in teachers.contains { $0.id == one.id } ? [] : [one] } ?? []), preparer: preparer,
                 powers: powers)
         }
-        let (achievement, section) = (read.achievement, read.section)
+        let achievement = read.achievement
+        let section = read.section
         let address = Routes.address("/journal/children/{child}/achievements/{achievement}", child, id)
         title = achievement.title
         name = read.child.name?.given ?? read.child.pupilCode

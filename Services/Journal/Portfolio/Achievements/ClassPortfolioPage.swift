@@ -84,7 +84,9 @@ extension ClassPortfolioPage {
                 maySetPoints: try Directory.decide(visit.viewer, .closePeriods, about: .school(record.schoolID), on: visit.today, in: tx)
                     == .allowed)
         }
-        let (record, children, rating) = (read.record, read.children, read.rating)
+        let record = read.record
+        let children = read.children
+        let rating = read.rating
         title = visit.tr("Portfolio")
         className = record.name.description
         links = .ofClass(schoolClass, current: "achievements", visit)

@@ -63,7 +63,8 @@ extension PortfolioPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, viewer) = (try visit.uuid("child"), visit.viewer)
+        let child = try visit.uuid("child")
+        let viewer = visit.viewer
         let read = try await database.read(keepingPlans: true) { tx in
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }

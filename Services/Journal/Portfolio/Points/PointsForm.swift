@@ -13,7 +13,8 @@ struct PointsForm {
 
     func save(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        let inputs = Self.inputs
+        let reader = try await visit.formReader()
         let asked = reader[inputs.section]
         let id = try await database.transaction { tx -> UUID in
             // Two heads at once: one after the other.

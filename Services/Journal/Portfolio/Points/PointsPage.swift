@@ -57,7 +57,8 @@ extension PointsPage {
 extension PointsPage.SectionForm {
     /// - Parameter section: nil for the form of a new one.
     init(_ section: AchievementSection?, _ form: FormRenderer) {
-        let (inputs, visit) = (PointsForm.inputs, form.visit)
+        let inputs = PointsForm.inputs
+        let visit = form.visit
         let key = section?.id.text ?? "new"
         id = "section-\(key)"
         self.section = section?.id.text ?? ""
@@ -93,7 +94,8 @@ extension PointsPage.SectionForm {
     private static func points(of section: AchievementSection) -> String {
         section.rounds.map { round in
             let values = section.kind.results.map { round.points[$0.rawValue] ?? 0 }
-            let (highest, lowest) = (values.max() ?? 0, values.min() ?? 0)
+            let highest = values.max() ?? 0
+            let lowest = values.min() ?? 0
             return "\(round.title) \(highest)" + (highest == lowest ? "" : "–\(lowest)")
         }.joined(separator: ", ")
     }

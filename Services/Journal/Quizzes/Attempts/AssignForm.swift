@@ -26,7 +26,8 @@ struct AssignForm: Sendable {
     static let inputs = Fields()
 
     init(_ reader: FormReader) throws {
-        let (inputs, visit) = (Self.inputs, reader.visit)
+        let inputs = Self.inputs
+        let visit = reader.visit
         let (from, fromTime, until, untilTime) = try reader.read(inputs.from, inputs.fromTime, inputs.until, inputs.untilTime)
         opens = visit.zone.date(from, fromTime)
         closes = visit.zone.date(until, untilTime)
@@ -36,7 +37,8 @@ struct AssignForm: Sendable {
 
     /// - Parameter assigned: what holds now; nil for a test that is yet to be given: it begins at once and ends in a week.
     static func fields(_ form: FormRenderer, _ assigned: AssignedQuiz?) -> [Field] {
-        let (visit, zone) = (form.visit, form.visit.zone)
+        let visit = form.visit
+        let zone = form.visit.zone
         let opens = assigned?.opens ?? visit.now
         let closes = assigned?.closes ?? zone.date(visit.today + 7, TimeOfDay(hour: 20, minute: 0) ?? .midnight)
         return [

@@ -45,7 +45,8 @@ extension AssignPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (id, subject) = (form.sentOrLinked(AssignQuiz.inputs.group), form.sentOrLinked(AssignQuiz.inputs.subject))
+        let id = form.sentOrLinked(AssignQuiz.inputs.group)
+        let subject = form.sentOrLinked(AssignQuiz.inputs.subject)
         let (quiz, all, chosen, pupils) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let chosen = try Self.group(id, subject, visit, in: tx)

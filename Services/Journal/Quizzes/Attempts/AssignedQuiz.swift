@@ -152,7 +152,8 @@ struct AssignedQuiz: Sendable, Equatable {
     func until(_ visit: Visit) -> String { Self.until(closes, visit) }
 
     static func until(_ end: Date, _ visit: Visit) -> String {
-        let (day, time) = (visit.zone.day(of: end), visit.format.time(end))
+        let day = visit.zone.day(of: end)
+        let time = visit.format.time(end)
         return day == visit.today ? visit.tr("today until %@", time) : visit.tr("until %@", "\(visit.format.date(day)), \(time)")
     }
 }

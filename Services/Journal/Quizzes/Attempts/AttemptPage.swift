@@ -88,7 +88,9 @@ extension AttemptPage {
                 answers: try QuizAttempt.answers([attempt.id], in: tx)[attempt.id] ?? [:],
                 mark: try QuizMark.of(attempt.personID, in: tx)[assigned.id], pictures: try AttachedFile.on(attempt.questions, in: tx))
         }
-        let (attempt, assigned, answers) = (read.attempt, read.assigned, read.answers)
+        let attempt = read.attempt
+        let assigned = read.assigned
+        let answers = read.answers
         let isOpen = !attempt.isOver(at: visit.now)
         // Others may still be writing, in this group or in another.
         let isShown = !isOpen && assigned.revealsAnswers(at: visit.now)

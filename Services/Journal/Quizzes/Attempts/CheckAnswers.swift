@@ -36,7 +36,8 @@ struct CheckAnswers {
                 guard let score = line.best else { continue }
                 for question in results.questions {
                     guard let known = score.points[question.id] else { continue }
-                    let (input, answer) = (Self.points(for: question, in: score.attempt), results.answers[score.attempt]?[question.id])
+                    let input = Self.points(for: question, in: score.attempt)
+                    let answer = results.answers[score.attempt]?[question.id]
                     if let points: Int = reader.read(input, noting: &errors) {
                         // What the system counts by itself stays so.
                         if known != QuizPoints(points) { given.append((score, line.pupil.id, question.id, points)) }
@@ -62,7 +63,8 @@ struct CheckAnswers {
     /// BY-18: whoever lost his connection or was ill tries again, and why is remembered.
     func allowMore(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let (reason, person) = (try reader.read(Self.reason), reader[Self.person])
+        let reason = try reader.read(Self.reason)
+        let person = reader[Self.person]
         let assignedID = try await database.transaction { tx -> UUID in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             guard let pupil = try assigned.pupils(on: visit.today, in: tx).first(where: { $0.id == person }) else {

@@ -32,7 +32,8 @@ struct TakeQuiz {
 
     /// Begins an attempt, or goes on with the one that is open. Pressed twice, or on a page that is old, it is one attempt.
     func begin(_ visit: Visit) async throws -> Answer {
-        let (id, pupil) = (try visit.uuid("assigned"), visit.viewer.personID)
+        let id = try visit.uuid("assigned")
+        let pupil = visit.viewer.personID
         let asked = try await visit.formReader()[Self.number]
         let attempt = try await database.transaction { tx -> UUID in
             guard let assigned = try AssignedQuiz.of(pupil, on: visit.today, at: visit.now, in: tx).first(where: { $0.id == id }) else {
@@ -107,7 +108,8 @@ struct TakeQuiz {
     /// Writes down the answers to the questions that a form shows. A late repeat of what a device sent before changes nothing.
     private static func keep(_ reader: FormReader, of attempt: QuizAttempt, in transaction: borrowing Transaction) throws {
         let (shown, device) = try reader.read(inputs.shown, inputs.device)
-        let (visit, step) = (reader.visit, reader[inputs.step].map { Int64($0) })
+        let visit = reader.visit
+        let step = reader[inputs.step].map { Int64($0) }
         for question in try QuizQuestion.all(attempt.questions.filter(Set(shown).contains), in: transaction) {
             let answer = inputs.answer.row(question.id.text)
             let typed = try reader.read(answer)

@@ -57,7 +57,9 @@ extension TestsPage {
                 given: given, attempts: try QuizAttempt.of(pupil, in: tx), allowedAttempts: try QuizAttempt.allowed(open, pupil, in: tx),
                 marks: try QuizMark.of(pupil, in: tx), questionCounts: try QuizQuestion.counts(of: open.map(\.quiz.id), in: tx))
         }
-        let (given, attempts, marks) = (read.given, read.attempts, read.marks)
+        let given = read.given
+        let attempts = read.attempts
+        let marks = read.marks
         title = visit.tr("Tests")
         open = given.filter { $0.isOpen(at: visit.now) }.map { assigned in
             let own = attempts[assigned.id] ?? []

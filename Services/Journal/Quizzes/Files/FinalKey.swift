@@ -64,7 +64,8 @@ struct FinalKey {
 
     /// - Returns: the entries, and how many of the lines after the first hold them.
     private static func entries(_ first: QuestionLine, _ rest: ArraySlice<QuestionLine>, areLabels: Bool) -> ([Entry], Int) {
-        var (entries, count): ([Entry], Int) = ([], 0)
+        var entries: [Entry] = []
+        var count: Int = 0
         var numbers: [Int] = []
         var variant: Int?
         for offset in 0...rest.count {
@@ -100,7 +101,9 @@ struct FinalKey {
     /// Cuts a line before each next number that is followed by a sign or a letter: `1-2,3; 2-1` has two answers.
     private static func split(_ text: String, from lowest: Int) -> [(question: Int, answer: String)] {
         guard let first = Int(text.prefix(4).prefix(while: \.isNumber)), first >= lowest else { return [] }
-        var (found, rest, number): ([(question: Int, answer: String)], Substring, Int) = ([], text[...], first)
+        var found: [(question: Int, answer: String)] = []
+        var rest: Substring = text[...]
+        var number: Int = first
         let style = rest.dropFirst("\(first)".count).drop { $0 == " " }.first ?? " "
         guard style.isLetter || ".):-–—\t".contains(style) || rest.dropFirst("\(first)".count).first == " " else { return [] }
         while true {

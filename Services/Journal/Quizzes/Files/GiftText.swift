@@ -15,7 +15,8 @@ enum GiftText {
     private static let formats = ["html", "moodle", "plain", "markdown"]
 
     private static func hidingEscapes(_ text: String) -> String {
-        var (kept, rest) = ("", text[...])
+        var kept = ""
+        var rest = text[...]
         while let next = rest.popFirst() {
             if next == "\\", let place = rest.first.flatMap((signs + ["n"]).firstIndex(of:)) {
                 kept.append(hidden[place])
@@ -41,7 +42,9 @@ enum GiftText {
 
     /// Whether more lines speak for GIFT than for answers that are written on lines of their own.
     static func isOne(_ lines: [QuestionLine]) -> Bool {
-        var (gift, written, isInside) = (0, 0, false)
+        var gift = 0
+        var written = 0
+        var isInside = false
         for text in lines.map(\.text) where !text.isEmpty {
             if text.hasPrefix("$CATEGORY") { return true }
             if !isInside, WrittenLine(text).givesAnswer { written += 1 }
@@ -60,7 +63,9 @@ enum GiftText {
 
     /// A blank line ends a question, and so does the next question's beginning after a closing brace.
     static func read(_ lines: [QuestionLine], files: [String: Data], into list: inout QuestionList) {
-        var (block, comments, isInside): ([QuestionLine], [String], Bool) = ([], [], false)
+        var block: [QuestionLine] = []
+        var comments: [String] = []
+        var isInside: Bool = false
         func finish() {
             guard let first = block.first else { return }
             var draft = question(block.map(\.text).joined(separator: "\n"), line: first.number, files: files)
@@ -71,7 +76,8 @@ enum GiftText {
             list.add(draft)
             (block, comments, isInside) = ([], [], false)
         }
-        var (isAnswered, isAfterBlank) = (false, false)
+        var isAnswered = false
+        var isAfterBlank = false
         for line in lines {
             let text = line.text
             if text.isEmpty {
@@ -104,7 +110,8 @@ enum GiftText {
     static func question(_ block: String, line: Int, files: [String: Data] = [:]) -> QuestionDraft {
         var draft = QuestionDraft(line: line)
         draft.markup.files = files
-        var (text, name) = (hidingEscapes(block)[...], "")
+        var text = hidingEscapes(block)[...]
+        var name = ""
         if text.hasPrefix("::"), let end = text.dropFirst(2).firstRange(of: "::") {
             name = shown(text.dropFirst(2)[..<end.lowerBound])
             text = text[end.upperBound...]
@@ -183,7 +190,8 @@ enum GiftText {
             return
         }
         for one in all {
-            let (text, weight) = (plain(one.text, format: "plain", &draft), one.weight ?? (one.isEquals ? 100 : 0))
+            let text = plain(one.text, format: "plain", &draft)
+            let weight = one.weight ?? (one.isEquals ? 100 : 0)
             if isNumber { draft.addNumber(text, weight: weight) } else { draft.addTyped(text, weight: weight) }
         }
         if !inside.isEmpty, draft.answers.isEmpty { draft.refusal = draft.refusal ?? QuestionDraft.noRightAnswer }
@@ -193,7 +201,8 @@ enum GiftText {
     private static func listed(_ inside: Substring, _ draft: inout QuestionDraft) -> [Listed] {
         let lines = inside.split(separator: "\n")
         let isLinewise = lines.count >= 2 && lines.allSatisfy { $0.first == "=" || $0.first == "~" }
-        var (pieces, isLineStart): ([String], Bool) = ([""], true)
+        var pieces: [String] = [""]
+        var isLineStart: Bool = true
         for character in inside {
             if character == "~" || character == "=" && (isLineStart || !isLinewise) { pieces.append("") }
             pieces[pieces.count - 1].append(character)

@@ -26,8 +26,11 @@ enum MoodleXML {
     }
 
     static func read(_ content: Data) throws(FileRefused) -> QuestionList {
-        var (list, open, lines) = (QuestionList(), [Element](), linesOfQuestions(content)[...])
-        var (elements, bytes) = (0, 0)
+        var list = QuestionList()
+        var open = [Element]()
+        var lines = linesOfQuestions(content)[...]
+        var elements = 0
+        var bytes = 0
         do {
             try XMLReader.read(content) { event in
                 guard elements <= maximumElements, bytes <= QuestionList.maximumTextBytes else { return }
@@ -53,8 +56,10 @@ enum MoodleXML {
     }
 
     private static func linesOfQuestions(_ content: Data) -> [Int] {
-        let (bytes, tag) = ([UInt8](content).filter { $0 != 0 }, Array("<question ".utf8))
-        var (line, lines): (Int, [Int]) = (1, [])
+        let bytes = [UInt8](content).filter { $0 != 0 }
+        let tag = Array("<question ".utf8)
+        var line: Int = 1
+        var lines: [Int] = []
         for place in bytes.indices {
             if bytes[place] == UInt8(ascii: "\n") { line += 1 }
             if bytes[place] == tag[0], bytes[place...].starts(with: tag) { lines.append(line) }

@@ -23,8 +23,11 @@ struct QuestionMarkup {
 
     /// Takes pictures like `src="data:image/png;base64,…"` out of a text, and leaves their names.
     static func withoutInlinePictures(_ text: String) -> (text: String, files: [String: Data]) {
-        var (rest, kept, files): (ArraySlice<UInt8>, [UInt8], [String: Data]) = (Array(text.utf8)[...], [], [:])
-        let (beginnings, quotes) = (["data:image/", "data\\:image/"].map { Array($0.utf8) }, Array("\"'".utf8))
+        var rest: ArraySlice<UInt8> = Array(text.utf8)[...]
+        var kept: [UInt8] = []
+        var files: [String: Data] = [:]
+        let beginnings = ["data:image/", "data\\:image/"].map { Array($0.utf8) }
+        let quotes = Array("\"'".utf8)
         while let quote = rest.firstIndex(where: quotes.contains) {
             kept += rest[...quote]
             rest = rest[(quote + 1)...]
@@ -66,10 +69,14 @@ struct QuestionMarkup {
     private static let blocks = Set("p div br tr li ul ol table pre blockquote hr h1 h2 h3 h4 h5 h6".split(separator: " ").map(String.init))
 
     private mutating func fromHTML(_ html: String, keepsLines: Bool) -> String {
-        var (plain, rest) = ("", html[...])
+        var plain = ""
+        var rest = html[...]
         // What stood before an open index; the number of the next item of a numbered list; whether the text is code.
-        var (before, item, isCode): (String?, Int?, Bool) = (nil, nil, false)
-        var (hasTags, isInCell) = (true, false)
+        var before: String? = nil
+        var item: Int? = nil
+        var isCode: Bool = false
+        var hasTags = true
+        var isInCell = false
         while let next = rest.popFirst() {
             guard plain.utf8.count + (before?.utf8.count ?? 0) <= 10 * QuizQuestion.maximumTextLength else {
                 refusal = QuestionDraft.tooLong

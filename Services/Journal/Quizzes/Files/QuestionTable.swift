@@ -113,8 +113,10 @@ struct QuestionTable {
 
     private func draft(_ row: Table.Row, prefersText: Bool) -> QuestionDraft {
         func cells(_ role: Series.Role) -> [String] { series.filter { $0.role == role }.map { row[$0.key] }.filter { !$0.isEmpty } }
-        let (rights, wrongs) = (Self.answers(row["right"]), Self.answers(row["wrong"]) + cells(.wrong))
-        let (right, options) = (rights + cells(.right), options(row))
+        let rights = Self.answers(row["right"])
+        let wrongs = Self.answers(row["wrong"]) + cells(.wrong)
+        let right = rights + cells(.right)
+        let options = options(row)
         var draft = QuestionDraft(line: row.line, text: row["question"])
         let written = row["question"].split(whereSeparator: \.isNewline).map { QuestionLine(number: row.line, text: $0.trimmed) }
         let inner = WrittenQuestions(written).questions
@@ -178,7 +180,8 @@ struct QuestionTable {
     static func answers(_ cell: String) -> [String] {
         let bars = cell.split(separator: "|", omittingEmptySubsequences: false)
         let partsByBar = bars.allSatisfy { !$0.trimmed.isEmpty } && (bars.count % 2 == 0 || !cell.contains(where: "=+<>".contains))
-        var (parts, depth): ([String], Int) = ([""], 0)
+        var parts: [String] = [""]
+        var depth: Int = 0
         for character in cell {
             if "([{".contains(character) { depth += 1 }
             if ")]}".contains(character) { depth = max(0, depth - 1) }

@@ -143,8 +143,11 @@ enum WrittenLine {
         guard text.utf8.contains(where: { $0 == UInt8(ascii: ")") || $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: "-") || $0 == 0x80 }),
             text.first.map("+-–−=".contains) != true, key(text) == nil
         else { return [line] }
-        var (starts, answer): ([String.Index], String.Index?) = ([], nil)
-        var (before, count, isNumbered): (Character, Int, Bool?) = (" ", 0, nil)
+        var starts: [String.Index] = []
+        var answer: String.Index? = nil
+        var before: Character = " "
+        var count: Int = 0
+        var isNumbered: Bool? = nil
         var last: Character?
         for index in text.indices {
             let character = text[index]

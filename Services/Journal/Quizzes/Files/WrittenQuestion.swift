@@ -122,7 +122,8 @@ struct WrittenQuestion {
 
     /// Options are shuffled and lose their letters, unless one of them speaks of the others: «верны а и б».
     private func options(of items: [Item]) -> [String] {
-        let (texts, labels) = (Self.texts(of: items), items.map(\.label))
+        let texts = Self.texts(of: items)
+        let labels = items.map(\.label)
         let refers = texts.contains { text in
             let words = text.foldedWords
             return (3...6).contains(words.count) && words[words.count - 2] == "и"
@@ -164,7 +165,8 @@ struct WrittenQuestion {
             key.contains(where: \.isLetter)
                 || lines.contains(where: { $0.text.folded.contains("соотнес") || $0.text.folded.contains("соответств") })
         else { return false }
-        let (left, right) = (Self.texts(of: isLetteredLeft ? lettered : numbered), Self.texts(of: isLetteredLeft ? numbered : lettered))
+        let left = Self.texts(of: isLetteredLeft ? lettered : numbered)
+        let right = Self.texts(of: isLetteredLeft ? numbered : lettered)
         draft.answers =
             zip(left, matches).map { QuestionDraft.Answer(text: $0, match: right[$1]) }
             + right.indices.filter { !matches.contains($0) }.map { QuestionDraft.Answer(text: "", match: right[$0]) }

@@ -100,7 +100,8 @@ struct WrittenQuestions {
     private mutating func markItems() {
         for index in Array(lines.indices) + lines.indices.reversed() {
             guard case .signed("+", let text) = lines[index].kind, var item = WrittenLine.item(text) else { continue }
-            let (before, after) = (line(index - 1)?.item, line(index + 1)?.item)
+            let before = line(index - 1)?.item
+            let after = line(index + 1)?.item
             guard before.map({ Self.follows(item, $0) }) == true || after.map({ Self.follows($0, item) }) == true else { continue }
             item.isMarked = true
             lines[index].kind = .item(item)

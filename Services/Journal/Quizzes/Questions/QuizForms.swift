@@ -78,7 +78,8 @@ struct QuizForms {
     }
 
     private static func readQuestion(_ id: UUID, _ known: QuizQuestion?, _ reader: FormReader) throws -> QuizQuestion {
-        let (inputs, visit) = (question, reader.visit)
+        let inputs = question
+        let visit = reader.visit
         let chosenKind = reader[inputs.kind]
         var errors = FieldErrors()
         let right = Set(reader[inputs.right] ?? [])
@@ -93,7 +94,8 @@ struct QuizForms {
             let id = own?.id ?? QuizQuestion.Option.newID(besides: options.map(\.id) + (known?.options.map(\.id) ?? []))
             var option = QuizQuestion.Option(id: id, text: answer ?? "", isRight: chosenKind != .choice || right.contains(row))
             // A program that knows no weights or tolerances leaves them as they are.
-            let (weight, tolerance) = (inputs.weight.row(row), inputs.tolerance.row(row))
+            let weight = inputs.weight.row(row)
+            let tolerance = inputs.tolerance.row(row)
             let kept = known?.kind == chosenKind && own?.isRight == option.isRight ? own : nil
             option.weight = reader.has(weight) ? reader.read(weight, noting: &errors) : kept?.weight
             option.tolerance = reader.has(tolerance) ? reader.read(tolerance, noting: &errors) : kept?.tolerance

@@ -50,7 +50,8 @@ extension QuizQuestion {
 
     private mutating func settleSeveral(isPartial: Bool) -> Sentence? {
         guard isPartial || options.contains(where: { $0.weight != nil }) else { return nil }
-        let (count, open) = (right.count, right.count { $0.weight == nil })
+        let count = right.count
+        let open = right.count { $0.weight == nil }
         let rest = 100 - right.compactMap(\.weight).reduce(0, +)
         for place in options.indices where options[place].weight == nil {
             options[place].weight = Self.rounded(options[place].isRight ? rest / Double(open) : -100 / Double(count))

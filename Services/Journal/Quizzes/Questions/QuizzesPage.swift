@@ -59,7 +59,8 @@ extension QuizzesPage {
                 groupTitles: try AssignedQuiz.titles(given, in: tx),
                 handedIn: Dictionary(done, uniquingKeysWith: { $1 }))
         }
-        let (quizzes, given) = (read.quizzes, read.given)
+        let quizzes = read.quizzes
+        let given = read.given
         title = visit.tr("Tests")
         self.given = zip(given, read.groupTitles).map { assigned, group in
             let state: String? =

@@ -48,7 +48,8 @@ extension TypedAnswer {
 
     /// Latin and Cyrillic letters that look the same, in both directions.
     private static let twins: [Character: Character] = {
-        let (latin, cyrillic) = ("AaBCcEeHKMOoPpTXxy", "АаВСсЕеНКМОоРрТХху")
+        let latin = "AaBCcEeHKMOoPpTXxy"
+        let cyrillic = "АаВСсЕеНКМОоРрТХху"
         return Dictionary(Array(zip(latin, cyrillic)) + Array(zip(cyrillic, latin)), uniquingKeysWith: { first, _ in first })
     }()
 
@@ -67,7 +68,8 @@ extension TypedAnswer {
 
     /// A stress is an accent, or the only capital inside a word of several syllables.
     private static func stresses(in text: [Character]) -> Set<Int> {
-        var (found, vowels): (Set<Int>, Int) = ([], 0)
+        var found: Set<Int> = []
+        var vowels: Int = 0
         for word in text.split(whereSeparator: { !$0.isLetter }) {
             let hasOneCapital = word.dropFirst().count(where: \.isUppercase) == 1 && word.contains(where: \.isLowercase)
             let isMarkedByCapital = hasOneCapital && word.count(where: isVowel) > 1
@@ -95,7 +97,8 @@ extension TypedAnswer {
 
     /// The text with the signs of an ordinary keyboard, and without invisible characters.
     private static func withPlainSigns(_ text: String) -> String {
-        var (plain, wasRaised) = ("", false)
+        var plain = ""
+        var wasRaised = false
         for scalar in text.precomposedStringWithCanonicalMapping.unicodeScalars where !scalar.properties.isDefaultIgnorableCodePoint {
             let isRaised = raised.contains(scalar)
             var spelt = String(scalar)
@@ -117,7 +120,8 @@ extension TypedAnswer {
 
     /// Spells each number one way, parts the numbers of a list by semicolons, and keeps a space only between words and before a fraction.
     private static func withPlainNumbers(_ text: [Character]) -> String {
-        var (plain, rest) = ("", text[...])
+        var plain = ""
+        var rest = text[...]
         while let next = rest.first {
             if isDigit(next) {
                 plain += number(from: &rest, mayHaveThousands: plain.last != "/" && plain.last != "^")

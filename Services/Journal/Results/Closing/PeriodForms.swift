@@ -119,7 +119,8 @@ struct PeriodForms {
 
     func rule(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let (reader, inputs) = (try await visit.formReader(), Self.rules)
+        let reader = try await visit.formReader()
+        let inputs = Self.rules
         let (five, four, three, fewestMarks, mostMissed, lessonDays, before, after) = try reader.read(
             inputs.five, inputs.four, inputs.three, inputs.fewestMarks, inputs.mostMissed, inputs.lessonDays, inputs.resultsBefore,
             inputs.resultsAfter)

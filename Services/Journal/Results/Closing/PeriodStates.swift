@@ -120,7 +120,8 @@ struct PeriodStates: Sendable {
         var parallels: [Parallel] = []
         for (grade, classes, parts, own) in grades {
             let key = Key(grade: grade, part: own.key)
-            var (missing, owing) = ([Missing](), [UUID?: Int]())
+            var missing = [Missing]()
+            var owing = [UUID?: Int]()
             for record in classes {
                 var counts: [String: Int] = [:]
                 for book in unset {

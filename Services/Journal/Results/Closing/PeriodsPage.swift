@@ -174,7 +174,8 @@ extension PeriodsPage {
     }
 
     private static func opening(_ parallel: PeriodStates.Parallel, _ form: FormRenderer) -> [Field] {
-        let (inputs, visit) = (PeriodForms.opening, form.visit)
+        let inputs = PeriodForms.opening
+        let visit = form.visit
         return [
             form.field(
                 inputs.schoolClass, among: parallel.classes.map { ($0.id, $0.name.description) }, blank: visit.tr("all classes"),

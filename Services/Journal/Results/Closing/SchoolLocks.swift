@@ -23,7 +23,8 @@ struct SchoolLocks: Sendable {
     private let openings: [Key: [Opening]]
 
     init(of school: UUID, years: [Int], today: Day, in transaction: borrowing Transaction) throws {
-        var (closings, openings) = ([Key: (by: String, at: Date)](), [Key: [Opening]]())
+        var closings = [Key: (by: String, at: Date)]()
+        var openings = [Key: [Opening]]()
         _ = try transaction.records(
             """
             select year, part, grade, closed_by_name, closed_at as done_at, null::uuid as class_id, null::date as until_on,

@@ -67,7 +67,8 @@ extension ClassControlWorksPage {
         let read = try await database.read { tx in
             try ControlWorkPlan(subject: subject, period: visit.query(PeriodSwitch.input), on: day, visit, in: tx)
         }
-        let (schoolClass, group) = (read.learners.classID, try? visit.uuid("group"))
+        let schoolClass = read.learners.classID
+        let group = try? visit.uuid("group")
         func link(_ period: String, _ subject: String) -> String {
             TeacherAddress.controlWorks(schoolClass, group: group, query: ["period": period, "subject": subject])
         }
@@ -114,7 +115,9 @@ extension ClassControlWorksPage {
     }
 
     private static func request(_ request: ControlWorkRequest, _ read: ControlWorkPlan, _ form: FormRenderer) -> Request {
-        let (visit, key, id) = (form.visit, request.key, request.id)
+        let visit = form.visit
+        let key = request.key
+        let id = request.id
         let objections = read.norms(of: request.subject, to: key.groupID).objections(to: request.subject, key).map { $0.short(visit) }
         let declined = [visit.tr("The deputy head has declined"), request.answer].compactMap(\.self).joined(separator: ": ")
         let withdrawal =
@@ -133,7 +136,9 @@ extension ClassControlWorksPage {
     /// Each lesson to choose says what speaks against it; none where no lesson is left.
     private static func fields(_ read: ControlWorkPlan, _ form: FormRenderer, hasReason: Bool) -> [Field] {
         guard !read.open.isEmpty else { return [] }
-        let (inputs, visit, norms) = (ControlWorkForms.inputs, form.visit, read.norms)
+        let inputs = ControlWorkForms.inputs
+        let visit = form.visit
+        let norms = read.norms
         let lessons = read.open.map { key -> (LessonChange.Place, String) in
             let objections = norms.objections(to: read.subject, key).map { $0.short(visit) }.joined(separator: "; ")
             let day = "\(visit.format.date(key.day)), \(visit.format.weekday(key.day))"

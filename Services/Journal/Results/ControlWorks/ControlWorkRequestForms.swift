@@ -17,7 +17,8 @@ struct ControlWorkRequestForms {
     let outbox: Outbox
 
     func answer(_ visit: Visit) async throws -> Answer {
-        let (schoolClass, work) = (try visit.uuid("class"), try visit.uuid("work"))
+        let schoolClass = try visit.uuid("class")
+        let work = try visit.uuid("work")
         let (allows, words) = try await visit.formReader().read(Self.inputs.allows, Self.inputs.answer)
         let period = try await database.transaction { [outbox] tx -> String in
             try ControlWorkForms.lock(schoolClass, in: tx)

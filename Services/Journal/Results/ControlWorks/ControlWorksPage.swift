@@ -45,7 +45,9 @@ extension ControlWorksPage {
         let today = visit.today
         let (head, works, marksByLesson) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.controlWorks, for: visit, in: tx)
-            let (record, child, period) = (head.shown.child, head.shown.child.id, head.shown.period)
+            let record = head.shown.child
+            let child = head.shown.child.id
+            let period = head.shown.period
             var works: [ControlWork] = []
             if let schoolClass = record.classID {
                 let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)

@@ -34,7 +34,8 @@ struct ControlWorkPlan: Sendable {
     ) throws {
         let learners = try Learners(visit, in: tx)
         self.learners = learners
-        let (schoolClass, part) = (learners.classID, learners.part)
+        let schoolClass = learners.classID
+        let part = learners.part
         let plan = try ClassPlan(learners.home, learners.timetable(in: tx), today: visit.today)
         self.plan = plan
         let periods = plan.periods
@@ -106,7 +107,8 @@ struct ControlWorkForms {
             let learners = try Learners(visit, in: tx)
             let schoolClass = learners.classID
             try Self.lock(schoolClass, in: tx)
-            let (day, number) = (lesson.day, lesson.number)
+            let day = lesson.day
+            let number = lesson.number
             let plan = try ControlWorkPlan(subject: asked, on: day, visit, in: tx)
             let key = LessonKey(classID: schoolClass, day: day, number: number, groupID: learners.part)
             guard plan.open.contains(key) else {

@@ -21,7 +21,8 @@ struct DebtForm {
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("result"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("result")
         let rules = try await database.read { try AssessmentRules.of(school: school, in: $0) }
         let reader = try await visit.formReader()
         let attempts = try Self.read(reader, by: rules, visit)
@@ -74,8 +75,10 @@ struct DebtForm {
         var errors = FieldErrors()
         var attempts: [Int: Debt.Attempt] = [:]
         for number in Debt.attempts {
-            let (dayInput, markInput) = (inputs.day.row(number), inputs.mark.row(number))
-            let (day, mark) = (reader.read(dayInput, noting: &errors), reader.read(markInput, noting: &errors) ?? "")
+            let dayInput = inputs.day.row(number)
+            let markInput = inputs.mark.row(number)
+            let day = reader.read(dayInput, noting: &errors)
+            let mark = reader.read(markInput, noting: &errors) ?? ""
             guard day != nil || !mark.isEmpty else { continue }
             let entry = mark.isEmpty ? nil : try? ResultEntry(mark, by: rules)
             if !mark.isEmpty, entry?.value == nil || entry?.reason != nil {

@@ -76,7 +76,8 @@ extension DebtsPage {
         // Those who have still to try come first; the list is in the order of their names.
         let byName = found.sortedByName { NameOrder(text: $0.name) }
         rows = byName.filter(\.isOpen) + byName.filter { !$0.isOpen }
-        let (owing, year) = (Set(debts.map(\.personID)), StudyPeriods.year(of: visit.today))
+        let owing = Set(debts.map(\.personID))
+        let year = StudyPeriods.year(of: visit.today)
         withoutSubject = pupils.filter { pupil in
             let last = lines.concluding(year, of: pupil.id) ?? lines.concluding(year - 1, of: pupil.id)
             return last?.isConditional == true && !owing.contains(pupil.id)
@@ -99,10 +100,13 @@ extension DebtsPage {
     }
 
     private static func fields(_ debt: Debt, _ form: FormRenderer) -> [Field] {
-        let (inputs, term, visit) = (DebtForm.inputs, debt.term, form.visit)
+        let inputs = DebtForm.inputs
+        let term = debt.term
+        let visit = form.visit
         let attempts = Debt.attempts.flatMap { number -> [Field] in
             let attempt = debt.attempts[number]
-            let (day, mark) = (DebtForm.inputs.day.row(number), DebtForm.inputs.mark.row(number))
+            let day = DebtForm.inputs.day.row(number)
+            let mark = DebtForm.inputs.mark.row(number)
             return [
                 form.field(day, attempt?.day, label: label(ofAttempt: number, visit), id: "\(day.name)-\(debt.id.text)"),
                 form.field(mark, attempt?.value, id: "\(mark.name)-\(debt.id.text)"),

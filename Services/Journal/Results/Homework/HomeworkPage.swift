@@ -31,7 +31,8 @@ extension HomeworkPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (head, marks) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.homework, for: visit, in: tx)
-            let (child, period) = (head.shown.child, head.shown.period)
+            let child = head.shown.child
+            let period = head.shown.period
             return (head, try WorkMark.of([child], from: period.starts, to: period.ends, today: visit.today, in: tx))
         }
         title = visit.tr("Homework")

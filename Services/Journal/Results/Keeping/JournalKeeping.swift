@@ -96,7 +96,8 @@ struct JournalKeeping: Sendable {
     init(
         _ gradebooks: SchoolGradebooks, only: Set<UUID>? = nil, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
     ) throws {
-        let (school, spans) = (timetable.school, gradebooks.classes.compactMap { gradebooks.spans[$0.id] })
+        let school = timetable.school
+        let spans = gradebooks.classes.compactMap { gradebooks.spans[$0.id] }
         self.gradebooks = gradebooks
         rules = try AssessmentRules.of(school: school, in: tx)
         guard let from = spans.map(\.days.starts).min(), let to = spans.map(\.days.ends).max() else { return }
@@ -181,7 +182,10 @@ struct JournalKeeping: Sendable {
 
     /// - Parameter held: how many lessons it has had.
     private mutating func add(_ book: SchoolGradebooks.Gradebook, _ counts: MarkCounts, held: Int, _ locks: OpenParts, today: Day) {
-        var (pupils, marks, few, fewDue) = (0, 0, [FewMarks](), [FewMarks]())
+        var pupils = 0
+        var marks = 0
+        var few = [FewMarks]()
+        var fewDue = [FewMarks]()
         var awaited = book
         awaited.lacking = [:]
         for record in book.classes {

@@ -12,7 +12,8 @@ struct OwnDue: Encodable, Sendable, Equatable {
 
     /// Only the schools at which something is due.
     static func all(_ visit: Visit, in tx: borrowing Transaction) throws -> [OwnDue] {
-        let (teacher, today) = (visit.viewer.personID, visit.today)
+        let teacher = visit.viewer.personID
+        let today = visit.today
         let schools = try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).sorted()
         var found: [OwnDue] = []
         for school in schools {

@@ -21,7 +21,8 @@ struct RemindTeachers {
     let outbox: Outbox
 
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (form, inputs) = (RemindTeachers(database: database, outbox: outbox), ReportScope.query.and(query))
+        let form = RemindTeachers(database: database, outbox: outbox)
+        let inputs = ReportScope.query.and(query)
         book.post("/journal/schools/{school}/teachers/reminders", .closePeriods, about: .school(parameter: "school"), inputs: inputs) {
             try await form.remind(.school, $0)
         }

@@ -117,7 +117,8 @@ extension MarkHistoryPage {
             periods = try PupilYears(of: child, SchoolCalendar.of(school: child.schoolID, in: tx), today: visit.today, in: tx).periods
             let query = MarkHistoryPage.query
             let lesson = visit.query(query.lesson)
-            var (day, subject) = (visit.today, visit.query(query.subject))
+            var day = visit.today
+            var subject = visit.query(query.subject)
             if let lesson {
                 // Asked by way of his marks: of a lesson in which he has none the page knows nothing.
                 guard

@@ -45,7 +45,8 @@ extension MissedLessonsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (head, missed) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.missed, for: visit, in: tx)
-            let (child, period) = (head.shown.child, head.shown.period)
+            let child = head.shown.child
+            let period = head.shown.period
             return (head, try MissedTopics.of(child, from: period.starts, to: period.ends, in: tx))
         }
         title = visit.tr("Missed lessons")

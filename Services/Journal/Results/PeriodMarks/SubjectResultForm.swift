@@ -70,7 +70,8 @@ struct SubjectResultForm {
         for pupil in read.pupils {
             let field = inputs.cell.row(pupil.id.text)
             let known = read.results[pupil.id]?[read.part]
-            let (now, was) = (known?.entry.text ?? "", reader[inputs.was.row(pupil.id.text)] ?? "")
+            let now = known?.entry.text ?? ""
+            let was = reader[inputs.was.row(pupil.id.text)] ?? ""
             guard let typed = reader.has(field) ? reader.read(field, noting: &errors) : was else { continue }
             let proposal = read.standings[pupil.id]?.proposal
             let filling = all ?? (reader.has(inputs.fill) ? read.filling(pupil.id) : nil)

@@ -32,7 +32,8 @@ struct ReportCard: Sendable {
     }
 
     init(_ shown: ChildPeriod, today: Day, in tx: borrowing Transaction) throws {
-        let (record, child) = (shown.child, shown.child.id)
+        let record = shown.child
+        let child = shown.child.id
         self.child = record
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
         self.rules = rules

@@ -28,7 +28,8 @@ struct ReportRoutes {
 
     /// The two reports whose JSON also has fields of its own.
     private func addOwnPages(to book: inout RouteBook) {
-        let (database, schoolClass) = (database, RouteSubject.schoolClass(parameter: "class"))
+        let database = database
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
         book.report("/journal/classes/{class}/report", .seeMarks, about: schoolClass, inputs: ReportScope.query.chosen) {
             try await ClassReportPage.read($0, database)
         }
@@ -64,7 +65,9 @@ struct ReportRoutes {
     private func add(
         _ hub: String, _ door: ReportLevel.Kind, _ permission: Permission, about subject: RouteSubject, to book: inout RouteBook
     ) {
-        let (kinds, database, query) = (kinds, database, ReportScope.query)
+        let kinds = kinds
+        let database = database
+        let query = ReportScope.query
         book.page(hub, permission, about: subject, inputs: query) { try await ReportHubPage.read(kinds, at: door, for: $0, database) }
         book.report("\(hub)/view", permission, about: subject, inputs: query) {
             try await ReportPage(kind(at: door, $0), at: door, for: $0, database)

@@ -37,7 +37,8 @@ extension TeachersWordsPage {
     init(for visit: Visit, _ database: Database, tab: ResultTab = .words) async throws {
         let (head, words) = try await database.read { tx in
             let head = try ResultHead(tab, for: visit, in: tx)
-            let (child, period) = (head.shown.child, head.shown.period)
+            let child = head.shown.child
+            let period = head.shown.period
             let all = try Remark.of([child.id], from: period.starts, to: period.ends, withRemarks: head.may(.seeRemarks), in: tx)
             return (head, all.filter { $0.isForParentsOnly || tab == .words })
         }

@@ -148,8 +148,11 @@ extension ApplicationDeskPage {
         let known = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         rows = read.applications.compactMap { one -> Row? in
             guard let group = known[one.groupID] else { return nil }
-            let (today, certificate, isWrong) = (group.today(at: visit.now), read.certificates[one.childID], rejected == one.id)
-            let (age, deadline) = (AppliedGroup.age(born: one.born, on: group.firstDay(on: today)), one.deadline(group))
+            let today = group.today(at: visit.now)
+            let certificate = read.certificates[one.childID]
+            let isWrong = rejected == one.id
+            let age = AppliedGroup.age(born: one.born, on: group.firstDay(on: today))
+            let deadline = one.deadline(group)
             let lines = read.data[one.id]?.lines(visit) ?? []
             if !lines.isEmpty { visit.looks(at: one.childID) }
             return Row(
@@ -172,7 +175,8 @@ extension ApplicationDeskPage {
         hasRows = !rows.isEmpty
         address = Routes.address("/journal/schools/{school}/applications/enrolment", school)
         let open = groups.filter { $0.isPublished && $0.isOpen && !$0.times.isEmpty && $0.ends >= $0.today(at: visit.now) }
-        let (inputs, enrolling) = (DecideApplications.enrolment, form.ifSent(rejected == nil))
+        let inputs = DecideApplications.enrolment
+        let enrolling = form.ifSent(rejected == nil)
         group = open.isEmpty ? nil : enrolling.field(inputs.group, among: open.map { ($0.id, "\($0.programme), \($0.title)") })
         hasGroup = !open.isEmpty
         isEnrolling = rejected == nil && !form.errors.messages.isEmpty

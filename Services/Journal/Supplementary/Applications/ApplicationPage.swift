@@ -43,7 +43,8 @@ extension ApplicationPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("application"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("application")
         let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx),
                 let application = try StudyApplication.found("id = \(id) and person_id = \(child)", in: tx).first
@@ -56,7 +57,9 @@ extension ApplicationPage {
                     "select id from study_contract where person_id = \(child) and application_id = \(id)", as: UUID.self),
                 mayDecide: try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed)
         }
-        let (record, application, group) = (read.child, read.application, read.group)
+        let record = read.child
+        let application = read.application
+        let group = read.group
         let isWaiting = application.state == .filed && read.mayDecide
         title = visit.tr("Application")
         name = record.name?.given ?? record.pupilCode

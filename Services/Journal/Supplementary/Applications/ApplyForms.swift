@@ -66,7 +66,8 @@ struct ApplyForms {
 
     /// Withdraws an application. Nothing changes if it is already withdrawn or decided.
     func withdraw(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("application"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("application")
         let state = try await database.transaction { tx -> StudyApplication.State in
             guard let application = try StudyApplication.found("id = \(id) and person_id = \(child)", locked: true, in: tx).first else {
                 throw Problem.notFound

@@ -38,7 +38,8 @@ struct DecideApplications {
 
     /// Confirms an application if a place is free: enrols the child, or holds the place and asks Ledger. A repeat changes nothing.
     func confirm(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("application"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("application")
         let done = try await database.transaction { [outbox] tx -> String in
             let application = try StudyApplication.locked(id, at: school, in: tx)
             guard application.state == .filed else {
@@ -57,7 +58,8 @@ struct DecideApplications {
     private static func conclude(
         _ application: StudyApplication, _ group: AppliedGroup, _ visit: Visit, in tx: borrowing Transaction, _ outbox: Outbox
     ) throws -> ContractWords.Outcome {
-        let (certificate, today) = (try CertificateCopy.of(application.childID, in: tx), group.today(at: visit.now))
+        let certificate = try CertificateCopy.of(application.childID, in: tx)
+        let today = group.today(at: visit.now)
         guard certificate.isActive(on: today) else { return .inactive }
         guard let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return .ended }
         let enrolment = EnrolChild(
@@ -79,7 +81,8 @@ struct DecideApplications {
     }
 
     func reject(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("application"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("application")
         let reason = try await visit.formReader().read(Self.reason)
         let done = try await database.transaction { [outbox] tx -> String in
             let application = try StudyApplication.locked(id, at: school, in: tx)
@@ -96,7 +99,8 @@ struct DecideApplications {
     /// Enrols a child by certificate. A refusal does not reveal whether it exists, whose it is, or what the family has chosen.
     func enrol(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let (reader, inputs) = (try await visit.formReader(), Self.enrolment)
+        let reader = try await visit.formReader()
+        let inputs = Self.enrolment
         let (number, name, word) = try reader.read(inputs.certificate, inputs.name, inputs.word)
         // Counted even where everything after it fails.
         let wait = try await database.transaction { try PresenceTries.count(number, by: school, at: visit.now, in: $0) }

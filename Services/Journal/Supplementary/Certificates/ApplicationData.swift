@@ -31,7 +31,8 @@ struct ApplicationData: Sendable, Equatable {
 
     /// Stores a newer state, and passes a changed address on to `ConvenientAddress`. An ended one leaves its version alone behind.
     static func remember(_ heard: Received<ParticularsChanged>, in transaction: borrowing Transaction) throws {
-        let (guardian, child) = (heard.event.guardianID, heard.event.childID)
+        let guardian = heard.event.guardianID
+        let child = heard.event.childID
         let said = heard.event.ended ? nil : heard.event
         let earlier = try transaction.first(
             "select coalesce(address, '') from application_data where guardian_id = \(guardian) and child_id = \(child) for update",

@@ -15,7 +15,8 @@ struct CertificateStanding: Encodable, Sendable, Equatable {
     let isRequested: Bool
 
     init(_ copy: CertificateCopy, _ visit: Visit) {
-        let (account, today) = (copy.account, visit.today)
+        let account = copy.account
+        let today = visit.today
         let lastDay = account?.lastDay.map { visit.format.date($0, thisYear: today.year) }
         let hasExpired = account?.hasExpired(on: today) == true
         isRequested = copy.requestedNumber != nil

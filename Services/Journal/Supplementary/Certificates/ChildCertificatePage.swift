@@ -122,7 +122,9 @@ extension ChildCertificatePage {
         let child = try visit.uuid("child")
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { try Reading(child, visit, in: $0) }
-        let (copy, today, outcome) = (read.copy, visit.today, visit.query(Self.outcome))
+        let copy = read.copy
+        let today = visit.today
+        let outcome = visit.query(Self.outcome)
         title = visit.tr("Certificate of supplementary education")
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
@@ -207,7 +209,8 @@ extension ChildCertificatePage {
     }
 
     private static func protection(_ read: Reading, _ form: FormRenderer) -> Setting {
-        let (inputs, visit) = (SettleCertificate.protection, form.visit)
+        let inputs = SettleCertificate.protection
+        let visit = form.visit
         let asksBirthday = read.born == nil || form.errors[inputs.born] != nil
         let hint = visit.tr("Needed unless enrolment is forbidden: programmes are for an age.")
         return Setting(

@@ -9,7 +9,8 @@ struct SaveConvenientAddress {
     let database: Database
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (child, guardian) = (try visit.uuid("child"), visit.viewer.personID)
+        let child = try visit.uuid("child")
+        let guardian = visit.viewer.personID
         let reader = try await visit.formReader()
         let typed = try reader.read(Self.typed)
         try await database.transaction { tx in

@@ -43,7 +43,8 @@ struct SettleCertificate {
     }
 
     func protect(_ visit: Visit) async throws -> Answer {
-        let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
+        let child = try visit.uuid("child")
+        let reader = try await visit.formReader()
         let (known, birthday) = try await database.read { tx in
             (try CertificateProtection.of(child, in: tx), try CertificateProtection.birthday(of: child, in: tx))
         }
@@ -60,7 +61,8 @@ struct SettleCertificate {
     }
 
     func requestAndProtect(_ visit: Visit) async throws -> Answer {
-        let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
+        let child = try visit.uuid("child")
+        let reader = try await visit.formReader()
         let known = try await database.read { try CertificateProtection.of(child, in: $0) }
         var errors = FieldErrors()
         let choice = Self.choice(reader, known, noting: &errors)
@@ -94,7 +96,8 @@ struct SettleCertificate {
     private typealias Choice = (presence: PresenceCheck, word: String)
 
     private static func choice(_ reader: FormReader, _ known: CertificateProtection?, noting errors: inout FieldErrors) -> Choice? {
-        let (presence, word) = (reader.read(protection.presence, noting: &errors), reader.read(protection.word, noting: &errors))
+        let presence = reader.read(protection.presence, noting: &errors)
+        let word = reader.read(protection.word, noting: &errors)
         if word == "", presence == .codeWord, known?.codeWordHash == nil { errors[protection.word] = wordLength.text(for: reader.visit) }
         guard let presence, let word else { return nil }
         return (presence, word)

@@ -15,7 +15,8 @@ struct AgreeToSplit {
     let outbox: Outbox
 
     func agree(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("contract")
         let part = try await visit.formReader()[Self.part]
         let done = try await database.transaction { [outbox] tx -> String in
             guard let contract = try StudyContract.locked(id, in: tx), contract.childID == child else { throw Problem.notFound }

@@ -107,7 +107,8 @@ extension ContractBookPage {
             return contract.term.prolonged(groupEnds: group.ends, on: group.today(at: visit.now)) != nil
         }
         func row(_ contract: StudyContract, _ group: AppliedGroup) -> Row {
-            let (term, today) = (contract.term, group.today(at: visit.now))
+            let term = contract.term
+            let today = group.today(at: visit.now)
             let isWrong = wrongOne == contract.id
             return Row(
                 id: contract.id.text, name: contract.fullName,
@@ -160,7 +161,9 @@ extension ContractBookPage {
             : visit.trn(
                 count, "%d contract is prolonged. The family can refuse for seven days.",
                 "%d contracts are prolonged. Families can refuse for seven days.")
-        let (full, held, over) = (visit.query(query.full) ?? 0, visit.query(query.held) ?? 0, visit.query(query.over) ?? 0)
+        let full = visit.query(query.full) ?? 0
+        let held = visit.query(query.held) ?? 0
+        let over = visit.query(query.over) ?? 0
         return [
             said, held > 0 ? visit.tr("Where a certificate pays, those days begin when its money is reserved.") : nil,
             full > 0 ? visit.trn(full, "For %d there was no place.", "For %d there was no place.") : nil,

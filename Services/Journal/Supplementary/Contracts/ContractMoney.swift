@@ -22,7 +22,8 @@ struct ContractMoney: Encodable, Sendable, Equatable {
     /// Nil for a contract that has not come about.
     init?(_ one: FamilyContract, _ visit: Visit) {
         guard one.state != .refused else { return nil }
-        let (format, schedule) = (visit.format, one.split?.months ?? [])
+        let format = visit.format
+        let schedule = one.split?.months ?? []
         let price = one.contract.payment == .free ? visit.tr("Free of charge, at the budget's expense") : format.money(one.price)
         lines = [DataLine(visit.tr("Price"), price)] + (one.split.map { Self.parts($0, visit) } ?? [])
         months = schedule.map { month in

@@ -72,7 +72,8 @@ extension ContractPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("contract")
         let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), let contract = try StudyContract.one(id, of: child, in: tx) else {
                 throw Problem.notFound
@@ -86,8 +87,12 @@ extension ContractPage {
                 number: try CertificateCopy.of(child, in: tx).number, organisation: try Organisation.of(contract.organisationID, in: tx),
                 guardian: try guardian.flatMap { try Directory.person($0, in: tx)?.name.full })
         }
-        let (record, contract, group, application) = (read.child, read.contract, read.group, read.application)
-        let (term, today) = (contract.term, group.today(at: visit.now))
+        let record = read.child
+        let contract = read.contract
+        let group = read.group
+        let application = read.application
+        let term = contract.term
+        let today = group.today(at: visit.now)
         let own = FamilyContract(contract, in: group, at: visit.now)
         let state = own.state
         let refusing = Routes.address("/journal/children/{child}/contracts/{contract}/refusal", child, id)
@@ -140,7 +145,8 @@ extension ContractPage {
     }
 
     private static func next(_ own: FamilyContract, _ visit: Visit) -> String? {
-        let (contract, term) = (own.contract, own.contract.term)
+        let contract = own.contract
+        let term = own.contract.term
         switch own.state {
         case .waitsForLedger: return visit.tr("The place is held. The child is enrolled as soon as the certificate's money is reserved.")
         case .waitsForParent: return own.question(visit)

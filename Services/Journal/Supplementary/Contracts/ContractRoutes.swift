@@ -11,7 +11,8 @@ enum ContractRoutes {
     }
 
     private static func addFamily(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (applying, refusing) = (ApplyForms(database: database, outbox: outbox), RefuseContract(database: database, outbox: outbox))
+        let applying = ApplyForms(database: database, outbox: outbox)
+        let refusing = RefuseContract(database: database, outbox: outbox)
         let rating = RateProgramme(database: database)
         let child = RouteSubject.child(parameter: "child")
         let apply = "/journal/programmes/{programme}/apply"
@@ -43,9 +44,8 @@ enum ContractRoutes {
     }
 
     private static func addOrganisation(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (deciding, keeping) = (
-            DecideApplications(database: database, outbox: outbox), KeepContracts(database: database, outbox: outbox)
-        )
+        let deciding = DecideApplications(database: database, outbox: outbox)
+        let keeping = KeepContracts(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         let applications = "/journal/schools/{school}/applications"
         let desk = { @Sendable (visit: Visit, errors: FieldErrors) in try await ApplicationDeskPage(for: visit, database, errors: errors) }

@@ -66,7 +66,8 @@ struct FamilyContract: Sendable {
         let lastDay = contract.lastDay(ifEndedOn: today)
         var words = lastDay.map { [visit.tr("Study goes on until %@: this month is paid in full.", visit.format.date($0))] } ?? []
         let left = months.filter { month in lastDay.map { month.month > $0 } ?? true }
-        let (certificate, parents) = (left.map(\.certificate).total, left.map(\.parents).total)
+        let certificate = left.map(\.certificate).total
+        let parents = left.map(\.parents).total
         if certificate > .zero { words.append(visit.tr("%@ goes back to the certificate.", visit.format.money(certificate))) }
         if parents > .zero { words.append(visit.tr("The parents pay %@ less.", visit.format.money(parents))) }
         if contract.isProlonged { words.append(visit.tr("Its prolongation ends with it.")) }

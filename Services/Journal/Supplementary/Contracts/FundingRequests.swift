@@ -97,7 +97,8 @@ enum FundingRequests {
         let groups = try AppliedGroup.all(contracts.map(\.groupID), in: transaction)
         for contract in contracts {
             guard let group = groups[contract.groupID] else { continue }
-            let (term, confirmed) = (contract.term, group.today(at: contract.madeAt))
+            let term = contract.term
+            let confirmed = group.today(at: contract.madeAt)
             let first = max(term.starts, ContractPrice.lastDay(ofMonth: confirmed) + 1)
             guard first <= term.ends else { continue }
             try transaction.execute(

@@ -40,7 +40,8 @@ struct ProlongContracts {
             guard let group = groups[contract.groupID],
                 let term = contract.term.prolonged(groupEnds: group.ends, on: group.today(at: now))
             else { continue }
-            let (certificate, today) = (certificates[contract.childID], group.today(at: now))
+            let certificate = certificates[contract.childID]
+            let today = group.today(at: now)
             // Silence accepts the split of a price that the family knows. A higher one needs its yes, if it has to pay.
             let isKnown = contract.payment == .certificate && group.price <= contract.wholePrice
             let next = EnrolChild(
@@ -85,7 +86,8 @@ struct KeepContracts {
             try EnrolmentStates.tell(in: tx, outbox: outbox)
             return done
         }
-        let (held, over) = (done.held > 0 ? done.held : nil, done.over > 0 ? done.over : nil)
+        let held = done.held > 0 ? done.held : nil
+        let over = done.over > 0 ? done.over : nil
         let group = visit.query(ContractBookPage.query.group)
         return .seeOther(
             Routes.address(
@@ -94,7 +96,8 @@ struct KeepContracts {
     }
 
     func end(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("contract"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("contract")
         let reason = try await visit.formReader().read(DecideApplications.reason)
         let (done, detail) = try await database.transaction { [outbox] tx -> (String, String?) in
             guard let contract = try StudyContract.found("c.id = \(id) and c.organisation_id = \(school)", in: tx).first else {

@@ -52,7 +52,8 @@ extension OwnContractPage {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("contract"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("contract")
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             guard let contract = try StudyContract.found("c.id = \(id) and c.organisation_id = \(school)", in: tx).first else {
@@ -66,7 +67,9 @@ extension OwnContractPage {
                 contract: contract, group: group, number: try CertificateCopy.of(contract.childID, in: tx).number,
                 data: try SentData.of(applications, in: tx).first?.value)
         }
-        let (contract, group, today) = (read.contract, read.group, read.group.today(at: visit.now))
+        let contract = read.contract
+        let group = read.group
+        let today = read.group.today(at: visit.now)
         visit.looks(at: contract.childID)
         title = visit.tr("Contract")
         section = OrganisationTabs.section(visit)
@@ -92,7 +95,8 @@ extension OwnContractPage {
                 title: visit.format.month(month.month, thisYear: today.year), certificate: visit.format.amount(month.certificate),
                 parents: visit.format.amount(month.parents), note: notes.compactMap(\.self).joined(separator: ", "))
         }
-        let (begun, inputs) = (RecordUndelivered.months(of: contract, on: today), RecordUndelivered.inputs)
+        let begun = RecordUndelivered.months(of: contract, on: today)
+        let inputs = RecordUndelivered.inputs
         share = begun.last.map { latest in
             Share(
                 address: Routes.address("/journal/schools/{school}/study-contracts/{contract}/undelivered", school, id),

@@ -28,8 +28,10 @@ struct RecordUndelivered {
     }
 
     func record(_ visit: Visit) async throws -> Answer {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("contract"))
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("contract")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         try await database.transaction { [outbox] tx in
             try StudyGroups.lock(school, in: tx)
             guard let contract = try StudyContract.found("c.id = \(id) and c.organisation_id = \(school)", in: tx).first else {

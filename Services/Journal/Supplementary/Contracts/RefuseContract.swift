@@ -11,7 +11,8 @@ struct RefuseContract {
     let outbox: Outbox
 
     func refuse(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("contract")
         let (done, detail) = try await database.transaction { [outbox] tx -> (String, String?) in
             guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
             let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)

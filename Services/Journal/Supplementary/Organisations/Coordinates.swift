@@ -31,7 +31,8 @@ struct Coordinates: Sendable, Equatable {
     /// Along the surface, in kilometres.
     func kilometres(to other: Coordinates) -> Double {
         func radians(_ degrees: Double) -> Double { degrees * .pi / 180 }
-        let (up, aside) = (sin(radians(other.latitude - latitude) / 2), sin(radians(other.longitude - longitude) / 2))
+        let up = sin(radians(other.latitude - latitude) / 2)
+        let aside = sin(radians(other.longitude - longitude) / 2)
         let part = up * up + cos(radians(latitude)) * cos(radians(other.latitude)) * aside * aside
         return 2 * Self.radius * asin(min(1, part.squareRoot()))
     }
@@ -40,7 +41,8 @@ struct Coordinates: Sendable, Equatable {
 
     /// The same from a place to the organisation that a statement calls `o`; null where either lies nowhere.
     static func kilometres(from place: Coordinates?) -> SQL {
-        let (latitude, longitude) = (place?.latitude, place?.longitude)
+        let latitude = place?.latitude
+        let longitude = place?.longitude
         // `least` passes over null: it would make half the globe of what lies nowhere.
         return """
             (case when o.latitude is not null and \(latitude)::float8 is not null then 2 * \(radius)::float8 * asin(least(1::float8, sqrt(

@@ -33,7 +33,8 @@ struct DescribeOrganisation {
 
     func save(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         var organisation = Organisation(id: school)
         (organisation.about, organisation.municipality, organisation.address, organisation.place, organisation.phone, organisation.site) =
             try reader.read(inputs.about, inputs.municipality, inputs.address, inputs.place, inputs.phone, inputs.site)

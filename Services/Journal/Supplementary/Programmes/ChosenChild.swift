@@ -28,7 +28,10 @@ struct ChosenChild: Sendable {
     init(_ visit: Visit, page: (UUID) -> String, in transaction: borrowing Transaction) throws {
         let permissions: [Permission] = [.seeProgrammes, .representChild, .keepParticulars, .seeContracts]
         let allowed = try Directory.children(of: visit.viewer, permissions, at: visit.now, in: transaction).map { Set($0.map(\.id)) }
-        let (seen, decided, kept, told) = (allowed[0], allowed[1], allowed[2], allowed[3])
+        let seen = allowed[0]
+        let decided = allowed[1]
+        let kept = allowed[2]
+        let told = allowed[3]
         let children = visit.viewer.children.filter { seen.contains($0.id) }
         let asked = visit.query(Self.input) ?? visit.chosenChild
         let chosen = children.first { $0.id == asked } ?? children.first

@@ -80,7 +80,8 @@ extension EditProgrammePage {
 extension Programme {
     /// The one that a path names, of the organisation that it names.
     static func named(_ visit: Visit, in transaction: borrowing Transaction) throws -> Programme {
-        let (id, school) = (try visit.uuid("programme"), try visit.uuid("school"))
+        let id = try visit.uuid("programme")
+        let school = try visit.uuid("school")
         guard let programme = try all([id], in: transaction)[id], programme.organisationID == school else { throw Problem.notFound }
         return programme
     }

@@ -19,7 +19,8 @@ struct NavigatorChildForm {
 
     func save(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         let (born, _, _, _) = try reader.read(inputs.born, inputs.address.typed, inputs.address.near, inputs.address.place)
         let address = try await database.transaction { tx in
             // What a program does not name stays as it was.

@@ -71,7 +71,9 @@ extension NavigatorPage {
                 groups: try ProgrammeGroup.of(found.map(\.id), on: visit.today, in: tx),
                 organisationNames: try Organisation.names(of: programmes.values.map(\.organisationID), in: tx))
         }
-        let (chosen, form, found) = (read.chosen, read.form, read.found)
+        let chosen = read.chosen
+        let form = read.form
+        let found = read.found
         title = visit.tr("Navigator of supplementary education")
         accent = chosen.accent
         kids = chosen.kids

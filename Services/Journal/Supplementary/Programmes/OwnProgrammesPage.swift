@@ -53,7 +53,8 @@ extension OwnProgrammesPage {
                 groups: try ProgrammeGroup.of(programmes.map(\.id), on: visit.today, in: tx),
                 waiting: try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx).count)
         }
-        let (organisation, programmes) = (read.organisation, read.programmes)
+        let organisation = read.organisation
+        let programmes = read.programmes
         title = visit.tr("Programmes of supplementary education")
         name = read.name
         describe = Routes.address("/journal/schools/{school}/organisation", school)

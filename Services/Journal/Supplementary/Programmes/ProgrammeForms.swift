@@ -26,7 +26,8 @@ struct ProgrammeForms {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()
         // The same form once more is the same programme, corrected where something else stands in it after Back; another name is another.
-        let (once, title) = (reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }, reader[Self.programme.title] ?? "")
+        let once = reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }
+        let title = reader[Self.programme.title] ?? ""
         let id = once.map { UUID.derived(from: school, "programme \(title) \($0)") } ?? .v7(at: visit.now)
         let written = try Self.read(reader, into: Programme(id: id, organisationID: school), visit)
         try await database.transaction { tx in
@@ -114,8 +115,10 @@ struct ProgrammeForms {
         var errors = FieldErrors()
         var times: [ProgrammeGroup.Time] = []
         for weekday in 1...7 {
-            let (from, until) = (inputs.from.row(weekday), inputs.until.row(weekday))
-            let (starts, ends) = (reader.read(from, noting: &errors), reader.read(until, noting: &errors))
+            let from = inputs.from.row(weekday)
+            let until = inputs.until.row(weekday)
+            let starts = reader.read(from, noting: &errors)
+            let ends = reader.read(until, noting: &errors)
             if let starts, let ends, starts < ends {
                 times.append(ProgrammeGroup.Time(weekday: weekday, starts: starts, ends: ends))
             } else if starts != nil || ends != nil, errors[from] == nil, errors[until] == nil {

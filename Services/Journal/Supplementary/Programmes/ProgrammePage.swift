@@ -75,7 +75,9 @@ extension ProgrammePage {
                 busy: try chosen.id.map { try BusyHours.of($0, for: visit.viewer, on: visit.today, in: tx) },
                 certificate: try payer.map { try CertificateCopy.of($0, in: tx) }, mean: try MeanRating.of(id, visit, in: tx))
         }
-        let (programme, organisation, chosen) = (read.programme, read.organisation, read.chosen)
+        let programme = read.programme
+        let organisation = read.organisation
+        let chosen = read.chosen
         title = programme.title
         accent = chosen.accent
         kids = chosen.kids

@@ -33,7 +33,8 @@ struct RatePage: Page {
 
 extension RatePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("contract")
         let (record, contract, group, given) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), let contract = try StudyContract.one(id, of: child, in: tx) else {
                 throw Problem.notFound

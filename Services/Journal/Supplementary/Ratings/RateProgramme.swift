@@ -18,7 +18,8 @@ struct RateProgramme {
     static func score(_ parameter: ProgrammeRating.Parameter) -> Input<Int?> { Input.whole(parameter.rawValue, in: 0...100).optional }
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
+        let child = try visit.uuid("child")
+        let id = try visit.uuid("contract")
         let reader = try await visit.formReader()
         var scores: [ProgrammeRating.Parameter: Int] = [:]
         var errors = FieldErrors()

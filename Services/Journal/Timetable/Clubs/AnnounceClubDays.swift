@@ -18,7 +18,8 @@ struct AnnounceClubDays {
         let groups = timetable.groups.filter { !$0.isClosed }.map(\.id)
         guard !groups.isEmpty else { return }
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        let (from, to) = (today - 6, today + 7)
+        let from = today - 6
+        let to = today + 7
         let rows = try transaction.rows(
             "select id, version, lessons from class_day where class_id = any(\(groups)) and day between \(from) and \(to)",
             as: UUID.self, Int64.self, JSON<[LessonSlot]>.self)

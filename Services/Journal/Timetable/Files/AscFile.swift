@@ -56,7 +56,10 @@ enum AscFile {
         }
 
         func timetable() throws(FileTimetable.Refused) -> FileTimetable {
-            let (subjects, teachers, rooms, classes) = (names("subject"), names("teacher"), names("classroom"), names("class"))
+            let subjects = names("subject")
+            let teachers = names("teacher")
+            let rooms = names("classroom")
+            let classes = names("class")
             let groups = Dictionary((elements["group"] ?? []).compactMap { one in one["id"].map { ($0, one) } }, uniquingKeysWith: { $1 })
             let lessons = Dictionary((elements["lesson"] ?? []).compactMap { one in one["id"].map { ($0, one) } }, uniquingKeysWith: { $1 })
             func list(_ text: String?) -> [String] { (text ?? "").split(separator: ",").map(String.init) }
@@ -110,7 +113,8 @@ enum AscFile {
                 let whole = learners.filter { $0.group == nil }.map(\.schoolClass)
                 let parts: [(classes: [String], group: String?)] =
                     (whole.isEmpty ? [] : [(whole, nil)]) + learners.filter { $0.group != nil }.map { ([$0.schoolClass], $0.group) }
-                let (who, whereTaught) = (list(lesson["teacherids"]).map { teachers[$0] ?? $0 }, list(places).map { rooms[$0] ?? $0 })
+                let who = list(lesson["teacherids"]).map { teachers[$0] ?? $0 }
+                let whereTaught = list(places).map { rooms[$0] ?? $0 }
                 for day in days.held.map(cycle.day) {
                     for part in parts {
                         try spend(who + whereTaught + part.classes + [subject, part.group ?? ""])
@@ -123,7 +127,8 @@ enum AscFile {
                 }
             }
             for lesson in elements["lesson"] ?? [] where !placed.contains(lesson["id"] ?? "") {
-                let (names, subject) = (list(lesson["classids"]).map { classes[$0] ?? $0 }, subjects[lesson["subjectid"] ?? ""] ?? "")
+                let names = list(lesson["classids"]).map { classes[$0] ?? $0 }
+                let subject = subjects[lesson["subjectid"] ?? ""] ?? ""
                 try spend(names + [subject])
                 found.left.append(.init(place: 0, reason: .notPlaced, what: "\(names.joined(separator: ", ")) \(subject)"))
             }

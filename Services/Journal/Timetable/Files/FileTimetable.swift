@@ -267,13 +267,15 @@ extension FileTimetable {
 
     /// What is held alike in some weeks of a cycle and in its others is one lesson.
     mutating func joinWeeks() {
-        var (known, joined): ([Lesson: Int], [Lesson]) = ([:], [])
+        var known: [Lesson: Int] = [:]
+        var joined: [Lesson] = []
         for lesson in lessons {
             let hour = Lesson(
                 place: 0, classes: lesson.classes, group: lesson.group, weekday: lesson.weekday, number: lesson.number,
                 subject: lesson.subject,
                 teachers: lesson.teachers, rooms: lesson.rooms, weeks: "")
-            let (present, more) = (known[hour].flatMap { WeekMask(joined[$0].weeks) }, WeekMask(lesson.weeks))
+            let present = known[hour].flatMap { WeekMask(joined[$0].weeks) }
+            let more = WeekMask(lesson.weeks)
             // Two groups without names may have the same lesson in the same week.
             if let index = known[hour], let present, let more, present.text.count == more.text.count, !present.meets(more) {
                 let both = zip(present.text, more.text).map { $0 == "1" || $1 == "1" ? "1" : "0" }.joined()

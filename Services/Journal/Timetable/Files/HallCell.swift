@@ -45,9 +45,13 @@ struct HallCell: Sendable, Equatable {
     ///   - teachers: what other cells say.
     init?(_ text: String, rooms: [String] = [], teachers: [String] = []) {
         let tokens = Self.tokens(text)
-        var (pieces, separator, index, isGuessed) = ([Part()], "", 0, false)
+        var pieces = [Part()]
+        var separator = ""
+        var index = 0
+        var isGuessed = false
         while index < tokens.count {
-            let (token, last) = (tokens[index], pieces.count - 1)
+            let token = tokens[index]
+            let last = pieces.count - 1
             let hasSubject = !pieces[0].subject.isEmpty
             if Self.separators.contains(token) {
                 (separator, index) = (separator == "/" ? separator : token, index + 1)
@@ -100,7 +104,8 @@ struct HallCell: Sendable, Equatable {
     /// The teachers and rooms of a cell that has nothing else, as below a subject or beside it.
     static func additions(_ text: String) -> Part? {
         let tokens = tokens(text)
-        var (pieces, index) = ([Part()], 0)
+        var pieces = [Part()]
+        var index = 0
         while index < tokens.count {
             if let (marks, length) = marks(at: index, in: tokens, takesBareRooms: true) {
                 for mark in marks { add(mark, to: &pieces) }
@@ -164,7 +169,9 @@ struct HallCell: Sendable, Equatable {
     /// Words, separators, and what stands in brackets as one. The slash of «с/з» separates nothing; a wide gap is a new line.
     private static func tokens(_ text: String) -> [String] {
         let letters = Array(text)
-        var (tokens, word, blanks): ([String], String, Int) = ([], "", 0)
+        var tokens: [String] = []
+        var word: String = ""
+        var blanks: Int = 0
         func close(with token: String? = nil) {
             tokens += (parted(word) + [token ?? ""]).filter { !$0.isEmpty }
             word = ""
@@ -194,7 +201,8 @@ struct HallCell: Sendable, Equatable {
     /// «пр.чет» and «яз.12» are a shortened word and its week or room.
     private static func parted(_ word: String) -> [String] {
         guard let stop = word.dropLast().lastIndex(of: ".") else { return [word] }
-        let (front, back) = (String(word[...stop]), String(word[stop...].dropFirst()))
+        let front = String(word[...stop])
+        let back = String(word[stop...].dropFirst())
         let letters = front.folded.filter(\.isLetter)
         guard letters.count > 1, front.allSatisfy({ $0.isLetter || $0 == "." || $0 == "-" }), !(roomWords + groupWords).contains(letters),
             !halls.contains(letters), isRoomNumber(back) || parityWords.contains(back.folded.filter(\.isLetter))
@@ -237,8 +245,10 @@ struct HallCell: Sendable, Equatable {
 
     private static func mark(_ tokens: [String], takesBareRooms: Bool) -> (Mark, Int)? {
         if let length = teacherLength(tokens) { return (.teacher(tokens.prefix(length).joined(separator: " ")), length) }
-        let (token, next) = (tokens[0], tokens.dropFirst().first ?? "")
-        let (word, nextWord) = (token.folded.filter(\.isLetter), next.folded.filter(\.isLetter))
+        let token = tokens[0]
+        let next = tokens.dropFirst().first ?? ""
+        let word = token.folded.filter(\.isLetter)
+        let nextWord = next.folded.filter(\.isLetter)
         let digits = String(token.prefix(while: \.isNumber))
         if let number = Int(digits), (1...8).contains(number) {
             let (counted, length) = word.isEmpty || word == "я" ? (nextWord, 2) : (word, 1)

@@ -31,7 +31,8 @@ struct HallGrid {
     /// Nil where no row names classes or days above columns.
     init?(_ sheet: Sheet) throws(FileTimetable.Refused) {
         grid = HallSheet(sheet)
-        var (head, start) = (HallHead(grid), 0)
+        var head = HallHead(grid)
+        var start = 0
         for row in sheet.rows.indices where head.isHead(row, in: grid) {
             try read(start..<row, below: &head)
             head.read(row, in: grid)
@@ -45,18 +46,22 @@ struct HallGrid {
         guard !rows.isEmpty, !head.columns.isEmpty else { return }
         let columns = HallColumns(&head, rows: rows, in: grid)
         isNumbered = isNumbered || rows.contains { row in columns.sides.contains { grid.words(row, $0).hour != nil } }
-        let (start, firstDay) = (lessons.count, head.day)
+        let start = lessons.count
+        let firstDay = head.day
         // A row without a subject in any column is no hour of a grid without numbers.
         let counted = isNumbered ? [] : Set(rows.filter { row in columns.lanes.contains { isSubject(grid.rows[row][$0.column]) } })
         for lane in columns.lanes {
-            var (day, schoolClass, shift) = (firstDay, lane.schoolClass, lane.shift)
+            var day = firstDay
+            var schoolClass = lane.schoolClass
+            var shift = lane.shift
             let own = ownRows(of: lane, among: rows, columns.sides)
             for (index, run) in Self.runs(hours(of: lane, rows: own, columns.sides, head.labels)).enumerated() {
                 // Where the numbers begin anew and nothing says why, the day or the class of the rows above no longer holds.
                 let isExplained = index == 0 || run.contains { $0.schoolClass != nil || $0.shift != nil || $0.weeks != nil }
                 day = run.lazy.compactMap(\.day).first ?? (isExplained ? day : nil)
                 schoolClass = run.lazy.compactMap(\.schoolClass).first ?? (isExplained || lane.day == nil ? schoolClass : nil)
-                var (count, isRepeated) = (0, false)
+                var count = 0
+                var isRepeated = false
                 for var hour in run {
                     if counted.contains(hour.rows[0]) {
                         count += 1
@@ -153,7 +158,8 @@ struct HallGrid {
         var found = Hour(rows: [row])
         var hourColumn: Int?
         for column in sides.reversed() where !grid.rows[row][column].isEmpty {
-            let (words, cell) = (grid.words(row, column), grid.rows[row][column])
+            let words = grid.words(row, column)
+            let cell = grid.rows[row][column]
             let shift = words.shift ?? (labels[column] == .shift ? NamedWeeks.ordinal(cell.folded) : nil)
             let weeks = words.weeks ?? (labels[column] == .week ? NamedWeeks(cell: cell) : nil)
             let day =
@@ -198,7 +204,8 @@ struct HallGrid {
     }
 
     private func entries(_ hour: Hour, of lane: HallHead.Lane) -> [Entry] {
-        var (entries, seen): ([Entry], Set<Sheet.Place>) = ([], [])
+        var entries: [Entry] = []
+        var seen: Set<Sheet.Place> = []
         for row in hour.rows {
             for column in [lane.column] + lane.rooms + lane.teachers {
                 let cell = grid.rows[row][column]
@@ -228,7 +235,8 @@ struct HallGrid {
 
     private mutating func take(_ hour: Hour, of lane: HallHead.Lane, among lanes: [HallHead.Lane]) {
         for entry in entries(hour, of: lane) {
-            let (text, place) = (entry.text, grid.rows[entry.row].number)
+            let text = entry.text
+            let place = grid.rows[entry.row].number
             // A cell merged over all groups of a class is the whole class's.
             let covered = grid.merge(entry.row, lane.column).map { merge in
                 lanes.filter { merge.columns.contains($0.column) && ($0.schoolClass, $0.day) == (lane.schoolClass, lane.day) }

@@ -83,8 +83,10 @@ struct HallHead {
         func across<Value>(_ value: (HallWords) -> Value?) -> Across<Value> {
             said.compactMap { column, words in value(words).map { (column, $0) } }
         }
-        let (newClasses, newDays) = (across(\.schoolClass), across(\.day))
-        let (newShifts, newWeeks) = (across(\.shift), across(\.weeks))
+        let newClasses = across(\.schoolClass)
+        let newDays = across(\.day)
+        let newShifts = across(\.shift)
+        let newWeeks = across(\.weeks)
         if !newShifts.isEmpty { (shifts, fresh.title) = (newShifts, true) }
         if !newWeeks.isEmpty { (weeks, fresh.title) = (newWeeks, true) }
         if let (column, name) = across(\.titledClass).first {

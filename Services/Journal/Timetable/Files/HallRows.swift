@@ -37,7 +37,8 @@ struct HallRows {
         }
         grid.explain(name, sheet.name)
         var head: (row: Int, hours: Hours)?
-        var (row, isBelowLessons) = (0, false)
+        var row = 0
+        var isBelowLessons = false
         while row < sheet.rows.count {
             var end = row + 1
             if let hours = Self.hours(row, in: grid) {
@@ -107,7 +108,8 @@ struct HallRows {
         let days = titles.compactMap { grid.words(row, $0).day }
         if !days.isEmpty { (context.day, context.days) = days.count > 1 ? (nil, days) : (days[0], []) }
         for column in titles {
-            let (words, text) = (grid.words(row, column), String(grid.rows[row][column].prefix(100)))
+            let words = grid.words(row, column)
+            let text = String(grid.rows[row][column].prefix(100))
             if let name = words.titledClass { grid.account.guess(Sentence("The class %@ is taken from «%@».", name, text)) }
             if !words.isPlain { grid.explain(words, text) }
             note(words, row, column, in: &context)

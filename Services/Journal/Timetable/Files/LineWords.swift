@@ -33,7 +33,8 @@ struct LineWords {
 
     /// What changes, class by class; a class that stays as it is is not there.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
-        var (added, ended): ([UUID: [String]], [UUID: [String]]) = ([:], [:])
+        var added: [UUID: [String]] = [:]
+        var ended: [UUID: [String]] = [:]
         for (newLine, _) in difference.added.sorted(by: {
             ($0.newLine.weekday, $0.newLine.number) < ($1.newLine.weekday, $1.newLine.number)
         }) {
@@ -49,7 +50,8 @@ struct LineWords {
             }
         }
         return planner.classes.compactMap { schoolClass in
-            let (more, less) = (added[schoolClass.id] ?? [], ended[schoolClass.id] ?? [])
+            let more = added[schoolClass.id] ?? []
+            let less = ended[schoolClass.id] ?? []
             guard !more.isEmpty || !less.isEmpty else { return nil }
             let counts = [
                 more.isEmpty ? nil : visit.trn(more.count, "%d new", "%d new"),

@@ -28,7 +28,8 @@ struct DivideLessons: Sendable {
             .sorted { ($0.title, $0.id) < ($1.title, $1.id) }
         guard let first = groups.first else { return nil }
         (school, self.subject) = (first.schoolID, subject)
-        let (ids, classes) = (groups.map(\.id), Set(groups.flatMap(\.classIDs)))
+        let ids = groups.map(\.id)
+        let classes = Set(groups.flatMap(\.classIDs))
         let merged = try Directory.groups(ofSchool: school, in: transaction).filter {
             $0.kind == .merged && classes.isSuperset(of: $0.classIDs)
         }

@@ -81,7 +81,8 @@ struct LineClashes: Sendable {
 extension Planner {
     /// `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
     func who(_ group: UUID) -> String {
-        let (part, homes) = (timetable.part(group), timetable.classes(of: group))
+        let part = timetable.part(group)
+        let homes = timetable.classes(of: group)
         return
             (classes.filter { homes.contains($0.id) }.map(\.name.text) + [part.flatMap { $0.isWhole ? nil : $0.title }].compactMap(\.self))
             .joined(separator: ", ")

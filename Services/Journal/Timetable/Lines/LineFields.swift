@@ -16,8 +16,10 @@ struct LineFields {
     init(
         _ planner: Planner, _ clashes: LineClashes, _ line: TimetableLine?, of classes: [UUID], from first: Day, _ form: FormRenderer
     ) {
-        let (inputs, visit) = (LineEdit.inputs, form.visit)
-        let (askedDay, askedNumber) = (form.sentOrLinked(inputs.weekday), form.sentOrLinked(inputs.number))
+        let inputs = LineEdit.inputs
+        let visit = form.visit
+        let askedDay = form.sentOrLinked(inputs.weekday)
+        let askedNumber = form.sentOrLinked(inputs.number)
         let bells = planner.timetable.bells.isEmpty ? Set(Self.usualHours) : Set(planner.timetable.bells.keys)
         let numbers = bells.union([line?.number, askedNumber].compactMap(\.self)).sorted()
         let number = askedNumber ?? line?.number ?? numbers.first(where: { $0 > 0 }) ?? 1

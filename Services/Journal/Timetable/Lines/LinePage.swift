@@ -24,7 +24,8 @@ struct LinePage: Page {
 
 extension LinePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("line"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("line")
         let form = try await FormRenderer(for: visit, errors: errors)
         let today = visit.today
         let (planner, line, clashes) = try await database.read { tx in

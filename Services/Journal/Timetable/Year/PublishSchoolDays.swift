@@ -13,7 +13,8 @@ struct PublishSchoolDays {
 
     /// Publishes only if something has changed. The caller must hold a lock on the school.
     func run(on today: Day, in transaction: borrowing Transaction, outbox: Outbox) throws {
-        let (school, calendar) = (timetable.school, timetable.calendar)
+        let school = timetable.school
+        let calendar = timetable.calendar
         let stored = try transaction.first("select days from school_days where school_id = \(school)", as: JSON<SchoolDaysChanged>.self)
         let known = stored?.value
         guard known != nil || !calendar.terms.isEmpty || !calendar.unusual.isEmpty else { return }

@@ -49,7 +49,8 @@ struct SchoolYearForms {
 
     /// The terms of the coming year as the list says; all other years stay.
     func nextTerms(_ visit: Visit) async throws -> Answer {
-        let (school, days) = (try visit.uuid("school"), ComingYear(today: visit.today).days)
+        let school = try visit.uuid("school")
+        let days = ComingYear(today: visit.today).days
         let terms = try Self.typedTerms(try await visit.formReader(), within: days, visit)
         _ = try await save(visit) { school, tx in
             try tx.execute("delete from term where school_id = \(school) and starts_on between \(days.lowerBound) and \(days.upperBound)")
@@ -67,13 +68,16 @@ struct SchoolYearForms {
         var terms: [SchoolCalendar.Term] = []
         let needsNames = try reader.read(inputs.needsNames)
         for row in TermInputs.rows {
-            let (title, first, last) = (inputs.name.row(row), inputs.starts.row(row), inputs.ends.row(row))
+            let title = inputs.name.row(row)
+            let first = inputs.starts.row(row)
+            let last = inputs.ends.row(row)
             guard let name = reader.read(title, noting: &errors) else {
                 let hasDays = [first, last].contains { reader.form[$0.name]?.allSatisfy(\.isWhitespace) == false }
                 if needsNames, hasDays, errors[title] == nil { errors[title] = visit.tr("Write the name, or empty the whole line.") }
                 continue
             }
-            let (starts, ends) = (reader.read(first, noting: &errors), reader.read(last, noting: &errors))
+            let starts = reader.read(first, noting: &errors)
+            let ends = reader.read(last, noting: &errors)
             let grades = reader.read(inputs.grades.row(row), noting: &errors)
             if let starts, let ends, ends < starts { errors[last] = visit.tr("Not before the first day.") }
             guard let starts, let ends, let grades, starts <= ends else { continue }
@@ -121,7 +125,8 @@ struct SchoolYearForms {
     }
 
     func bells(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.bell)
+        let reader = try await visit.formReader()
+        let inputs = Self.bell
         // The page has them hidden. A variant that cannot be read never means the bells of every day.
         guard let (shift, weekday, variant) = try? reader.read(inputs.plan.shift, inputs.plan.weekday, inputs.plan.variant) else {
             throw Problem.badRequest
@@ -129,8 +134,10 @@ struct SchoolYearForms {
         var errors = FieldErrors()
         var bells: [Int: SchoolBells.Bell] = [:]
         for number in 0...14 {
-            let (from, to) = (inputs.from.row(number), inputs.to.row(number))
-            let (starts, ends) = (reader.read(from, noting: &errors), reader.read(to, noting: &errors))
+            let from = inputs.from.row(number)
+            let to = inputs.to.row(number)
+            let starts = reader.read(from, noting: &errors)
+            let ends = reader.read(to, noting: &errors)
             guard starts != nil || ends != nil, errors[from] == nil, errors[to] == nil else { continue }
             guard let starts, let ends, starts < ends else {
                 errors[to] = visit.tr("A time after the beginning.")

@@ -185,9 +185,11 @@ extension SchoolYearPage {
 
     /// - Parameter term: nil for a spare row.
     static func line(_ row: Int, _ term: SchoolCalendar.Term?, _ sent: FormRenderer) -> Line {
-        let (inputs, visit) = (SchoolYearForms.term, sent.visit)
+        let inputs = SchoolYearForms.term
+        let visit = sent.visit
         // A row may stay empty.
-        let (starts, ends) = (inputs.starts.row(row).optional, inputs.ends.row(row).optional)
+        let starts = inputs.starts.row(row).optional
+        let ends = inputs.ends.row(row).optional
         let tooLong = FieldErrors(ends, visit.tr("No term is so long: check the years."))
         let form = sent.typed == nil && term?.isCut == true ? FormRenderer(for: visit, typed: nil, errors: tooLong) : sent
         return Line(

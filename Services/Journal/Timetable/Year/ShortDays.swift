@@ -66,7 +66,8 @@ struct WeekCount: Encodable, Sendable, Equatable {
     let address: String
 
     init(_ calendar: SchoolCalendar, school: UUID, _ form: FormRenderer) {
-        let (inputs, visit) = (SchoolYearForms.weekCount, form.visit)
+        let inputs = SchoolYearForms.weekCount
+        let visit = form.visit
         let number = calendar.cycleWeek(of: visit.today)
         let isOdd = !number.isMultiple(of: 2)
         words = visit.tr(isOdd ? "It is week %@, an odd one." : "It is week %@, an even one.", number)

@@ -57,7 +57,8 @@ extension FundingRequested {
 extension FundingDecision.Means {
     /// As they stood on the day of the confirmation, so an answer that comes late, in the next month or year, is the same.
     init(_ account: CertificateAccount, for request: FundingRequested) {
-        let (year, certificate) = (account.balance.year, account.certificate)
+        let year = account.balance.year
+        let certificate = account.certificate
         // A frozen balance holds also for a contract that was confirmed before the first one, and is heard after it.
         let frozenOn = certificate.years.first { $0.year == year && $0.frozen != nil }?.chosenOn
         let balance = certificate.balance(

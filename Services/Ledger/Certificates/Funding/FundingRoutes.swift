@@ -7,8 +7,10 @@ struct FundingRoutes {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        let (database, school) = (database, RouteSubject.school(parameter: "school"))
-        let (month, ofPage) = (FundingReports.month, FundingReports.month.and(FundingReports.page))
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
+        let month = FundingReports.month
+        let ofPage = FundingReports.month.and(FundingReports.page)
         book.get("/ledger/certificate-money", .seeCertificateMoney, about: .anySchool) { try await CertificateMoneyPage.lead($0, database) }
         book.page(
             "/ledger/schools/{school}/certificate-money", .seeCertificateMoney, about: school, inputs: ofPage.and(FundingReports.year)

@@ -17,7 +17,8 @@ struct ParentsPart {
 
     /// - Throws: `NotYet` until Ledger has heard of the child and the organisation.
     static func open(for request: FundingRequested, _ split: Funding.Split, in transaction: borrowing Transaction, at now: Date) throws {
-        let (contract, service) = (request.contractID, serviceID(of: request.contractID))
+        let contract = request.contractID
+        let service = serviceID(of: request.contractID)
         guard let account = try transaction.account(of: request.personID, at: now),
             let organisation = try Directory.school(request.organisationID, in: transaction)
         else { throw NotYet("the child or the organisation of contract \(contract.text) is not known") }
@@ -45,7 +46,8 @@ struct ParentsPart {
         try noteEnd(today: account.today, in: transaction)
         let dues = try transaction.serviceDues(.service(Self.serviceID(of: funding.contractID), of: account.id))
         for month in funding.months where month.isPaid {
-            let (ofMonth, owed) = (dues.filter { $0.period == Month(of: month.month).iso }, month.parentsOwed)
+            let ofMonth = dues.filter { $0.period == Month(of: month.month).iso }
+            let owed = month.parentsOwed
             if let due = ofMonth.first(where: { $0.state != .lapsed }) {
                 if due.state == .paid { try giveBack(due.amount - due.refunded - owed, of: due, account, in: transaction, outbox, at: now) }
                 guard due.state == .due, due.amount > owed else { continue }
@@ -71,7 +73,8 @@ struct ParentsPart {
     private func charge(
         _ month: FundingMonth, number: Int, _ account: Account, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
-        let (subscription, period) = (Self.subscriptionID(of: funding.contractID), Month(of: month.month).iso)
+        let subscription = Self.subscriptionID(of: funding.contractID)
+        let period = Month(of: month.month).iso
         let due = UUID.derived(from: subscription, "due.\(period).\(number)")
         try transaction.execute(
             """

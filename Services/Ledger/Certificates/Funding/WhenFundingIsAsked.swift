@@ -53,7 +53,9 @@ struct WhenFundingIsAsked {
         if decision.refusal == .cap { try certificate?.terms.review(refused: decision.split.certificate, in: transaction, outbox) }
         guard decision.state == .reserved else { return try store(decision, register: nil, in: transaction, at: now) }
         guard let certificate else { throw NotYet("the child of contract \(request.contractID.text) is not known") }
-        let (contract, register, split) = (request.contractID, certificate.registerID, decision.split)
+        let contract = request.contractID
+        let register = certificate.registerID
+        let split = decision.split
         let months = split.months
         try store(decision, register: register, in: transaction, at: now)
         try transaction.execute("insert into funding_budget (register_id, year) values (\(register), \(split.year)) on conflict do nothing")

@@ -78,7 +78,8 @@ enum CertificateNews {
 
     /// What an active certificate can pay this year, or in the nearest coming year that has a nominal. Its version is not set.
     private static func nominal(of state: CertificateStates.State, terms: [CertificateYearTerms], at now: Date) -> CertificateChanged? {
-        let (certificate, today) = (state.event, state.place.zone.day(of: now))
+        let certificate = state.event
+        let today = state.place.zone.day(of: now)
         guard certificate.isActive(on: today) else { return nil }
         let all = CertificateTermsChanged(registerID: certificate.registerID, version: 0, years: terms)
         for year in (certificate.years.map(\.year) + terms.map(\.year)).sorted() where year >= today.year {

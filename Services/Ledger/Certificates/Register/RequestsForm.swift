@@ -26,7 +26,8 @@ struct RequestsForm {
     let outbox: Outbox
 
     func decide(_ visit: Visit) async throws -> Answer {
-        let (school, inputs) = (try visit.uuid("school"), Self.inputs)
+        let school = try visit.uuid("school")
+        let inputs = Self.inputs
         let (code, action, typed, lastDay, reason) = try await visit.formReader()
             .read(inputs.account, inputs.action, inputs.number, inputs.lastDay, inputs.reason)
         if action == .decline, reason == nil { throw FieldErrors(inputs.reason, visit.tr("Fill this in.")) }

@@ -113,7 +113,9 @@ extension RequestsPage {
     }
 
     private static func row(_ waiting: Waiting, _ form: FormRenderer, _ visit: Visit) -> Row {
-        let (certificate, inputs, code) = (waiting.certificate, RequestsForm.inputs, waiting.pupilCode)
+        let certificate = waiting.certificate
+        let inputs = RequestsForm.inputs
+        let code = waiting.pupilCode
         let state =
             switch certificate.state {
             case .notIssued: visit.tr("No certificate is issued.")

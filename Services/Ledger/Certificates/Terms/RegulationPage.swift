@@ -20,7 +20,8 @@ struct RegulationPage: Page {
 extension RegulationPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), RegulationForm.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = RegulationForm.inputs
         let (regulation, name, keeper) = try await database.read { tx in
             let record = try Directory.school(school, in: tx)
             return (try Regulation.of(school, in: tx), record?.name ?? "", try KeptElsewhere(record, in: tx))

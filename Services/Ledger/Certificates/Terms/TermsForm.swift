@@ -35,7 +35,9 @@ struct TermsForm {
     static func years(for visit: Visit) -> [Int] { [visit.today.year, visit.today.year + 1] }
 
     func save(_ visit: Visit) async throws -> Answer {
-        let (register, reader, inputs) = (try visit.uuid("school"), try await visit.formReader(), Self.inputs)
+        let register = try visit.uuid("school")
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         var errors = FieldErrors()
         let typedRates = CertificateRate.directions.map { ($0, reader.read(inputs.rate.row($0), noting: &errors)) }
         let (year, nominal, programmes, cap) = try reader.read(inputs.year, inputs.nominal, inputs.programmes, inputs.cap, besides: errors)

@@ -36,7 +36,9 @@ extension TermsPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("school")
-        let (form, inputs, allowed) = (try await FormRenderer(for: visit, errors: errors), TermsForm.inputs, TermsForm.years(for: visit))
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = TermsForm.inputs
+        let allowed = TermsForm.years(for: visit)
         let asked = form.reader?[Self.year] ?? visit.query(Self.year)
         let shown = allowed.first { $0 == asked } ?? visit.today.year
         let read = try await database.read { tx in

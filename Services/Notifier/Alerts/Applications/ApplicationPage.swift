@@ -46,7 +46,8 @@ struct ApplicationOption: Sendable, Equatable {
 extension ApplicationPage {
     init(for visit: Visit, _ database: Database, _ offered: OfferedChannels, errors: FieldErrors = FieldErrors()) async throws {
         let person = try visit.uuid("person")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), ApplicationRoutes.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = ApplicationRoutes.inputs
         let today = visit.today
         let read = try await database.read {
             tx -> (children: [ChildRecord], known: InformationApplication?, people: Correspondents, choices: AlertChoices) in

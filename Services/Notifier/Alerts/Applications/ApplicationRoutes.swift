@@ -12,7 +12,8 @@ struct ApplicationRoutes: Sendable {
     let offered: OfferedChannels
 
     func add(to book: inout RouteBook) {
-        let (database, offered) = (database, offered)
+        let database = database
+        let offered = offered
         book.page("/notifier/applications", .managePeople, about: .anySchool, inputs: ApplicationsPage.query) {
             try await ApplicationsPage(for: $0, database)
         }
@@ -26,7 +27,8 @@ struct ApplicationRoutes: Sendable {
     }
 
     private func record(_ visit: Visit) async throws -> Answer {
-        let (person, inputs) = (try visit.uuid("person"), Self.inputs)
+        let person = try visit.uuid("person")
+        let inputs = Self.inputs
         let (phone, email, day, on) = try await visit.formReader().read(inputs.phone, inputs.email, inputs.day, inputs.options)
         let options = ApplicationOption.all(by: offered.all)
         try await database.transaction { tx in

@@ -76,7 +76,8 @@ extension ApplicationsPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let search = Search(Self.query.words, for: visit)
-        let (words, today) = (search.words, visit.today)
+        let words = search.words
+        let today = visit.today
         let read = try await database.read { tx -> (found: [UUID], all: [InformationApplication], people: Correspondents) in
             let applicants = try Applicants(for: visit, in: tx)
             let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.maximumFound))

@@ -55,10 +55,12 @@ struct ChangesOfDay: Sendable {
         }
         var known = Dictionary(rows) { $1 }
         return days.sorted { ($0.event.classID, $0.version) < ($1.event.classID, $1.version) }.compactMap { received in
-            let (event, key) = (received.event, Key(classID: received.event.classID, day: received.event.day))
+            let event = received.event
+            let key = Key(classID: received.event.classID, day: received.event.day)
             let before = known[key]
             guard (before?.version ?? .min) < received.version else { return nil }
-            let (old, new) = (before?.changes ?? [], event.ended ? [] : changes(event.lessons, event.moves, on: event.day))
+            let old = before?.changes ?? []
+            let new = event.ended ? [] : changes(event.lessons, event.moves, on: event.day)
             known[key] = Known(version: received.version, changes: new)
             // A free day is not published until a lesson is moved into it.
             let wasFree = event.lessons.count == new.count { $0.home.day != event.day } && new.allSatisfy { $0.home.day != event.day }

@@ -54,7 +54,8 @@ struct ChooseDevices: Sendable {
     }
 
     private func subscription(_ visit: Visit) async throws -> PushDevice {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let reader = try await visit.formReader()
+        let inputs = Self.inputs
         guard let push, let address = PushAddress(reader[inputs.address] ?? "", among: push.hosts) else {
             throw Problem(.unprocessableContent, "The push service of this browser is not one of those that the school uses")
         }
@@ -67,7 +68,8 @@ struct ChooseDevices: Sendable {
     }
 
     func end(_ visit: Visit) async throws -> Answer {
-        let (device, person) = (try visit.uuid("device"), visit.viewer.personID)
+        let device = try visit.uuid("device")
+        let person = visit.viewer.personID
         try await database.transaction { tx in
             let ended = try tx.rows(
                 "delete from push_device where id = \(device) and person_id = \(person) returning address", as: String.self)

@@ -28,7 +28,8 @@ struct RelayRefusals {
         }
         let row = try tx.first("select run, recoveries, is_refusing from mail_relay for update", as: Int.self, Int.self, Bool.self)
         var relay = RelayRefusals(run: row?.0 ?? 0, recoveries: row?.1 ?? 0, isRefusing: row?.2 ?? false)
-        var (judged, inARow): ([TriedLetter], [TriedLetter]) = ([], [])
+        var judged: [TriedLetter] = []
+        var inARow: [TriedLetter] = []
         for one in tried {
             if one.outcome.refusal != nil {
                 inARow.append(one)

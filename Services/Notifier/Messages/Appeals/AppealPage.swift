@@ -32,7 +32,8 @@ struct AppealPage: Page {
 
 extension AppealPage {
     init(_ found: Found, _ entries: [Appeal.Entry], _ form: FormRenderer, in tx: borrowing Transaction) throws {
-        let (visit, appeal) = (form.visit, found.appeal)
+        let visit = form.visit
+        let appeal = found.appeal
         let address = Routes.address("/notifier/appeals/{appeal}", appeal.id)
         let people = try Correspondents(of: Set(entries.map(\.writtenBy)), at: [appeal.schoolID], on: visit.today, in: tx)
         let files = try AttachedFile.on(entries.map(\.id), in: tx)

@@ -32,7 +32,8 @@ struct AppealRoutes: Sendable {
 
     /// Whoever opens an appeal has seen what was said in it, and needs no copy by mail.
     private func open(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> AppealPage {
-        let (id, form) = (try visit.uuid("appeal"), try await FormRenderer(for: visit, errors: errors))
+        let id = try visit.uuid("appeal")
+        let form = try await FormRenderer(for: visit, errors: errors)
         return try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             if found.isOwn { try found.appeal.noteSeen(at: visit.now, in: tx) }
@@ -51,9 +52,12 @@ struct AppealRoutes: Sendable {
     }
 
     private func begin(_ visit: Visit) async throws -> Answer {
-        let (reader, question, words) = (try await visit.formReader(), AppealInputs.question, AppealInputs.words)
+        let reader = try await visit.formReader()
+        let question = AppealInputs.question
+        let words = AppealInputs.words
         let (addressee, subject, text, files) = try reader.read(question.addressee, question.subject, words.text, words.files)
-        let (id, copies) = (UUID.v7(at: visit.now), copies)
+        let id = UUID.v7(at: visit.now)
+        let copies = copies
         try await database.transaction { tx in
             let schools = try AppealPlaces.schools(of: visit, in: tx)
             let chosen = reader[question.school] ?? schools.first?.id
@@ -90,8 +94,10 @@ struct AppealRoutes: Sendable {
     }
 
     private func say(_ visit: Visit) async throws -> Answer {
-        let (id, reader) = (try visit.uuid("appeal"), try await visit.formReader())
-        let (words, copies) = (AppealInputs.words, copies)
+        let id = try visit.uuid("appeal")
+        let reader = try await visit.formReader()
+        let words = AppealInputs.words
+        let copies = copies
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             let (text, files) = try reader.read(words.text, words.files)
@@ -107,7 +113,8 @@ struct AppealRoutes: Sendable {
 
     /// Who answers takes it up; who asked closes it.
     private func change(_ visit: Visit) async throws -> Answer {
-        let (id, state) = (try visit.uuid("appeal"), try await visit.formReader().read(AppealInputs.state))
+        let id = try visit.uuid("appeal")
+        let state = try await visit.formReader().read(AppealInputs.state)
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             guard found.isOwn == (state == .closed) else { throw Problem.notFound }
@@ -117,7 +124,9 @@ struct AppealRoutes: Sendable {
     }
 
     private func file(_ visit: Visit) async throws -> Answer {
-        let (id, entry, file) = (try visit.uuid("appeal"), try visit.uuid("entry"), try visit.uuid("file"))
+        let id = try visit.uuid("appeal")
+        let entry = try visit.uuid("entry")
+        let file = try visit.uuid("file")
         return try await database.read { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             guard try found.appeal.entries(in: tx).contains(where: { $0.id == entry }) else { throw Problem.notFound }

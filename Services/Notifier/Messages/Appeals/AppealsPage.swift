@@ -27,7 +27,8 @@ struct AppealsPage: Page {
 
 extension AppealsPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (reader, today) = (visit.viewer.personID, visit.today)
+        let reader = visit.viewer.personID
+        let today = visit.today
         let (own, waiting, people, mayAsk, count) = try await database.read { tx -> ([Appeal], [Appeal], Correspondents, Bool, Int) in
             let own = try Appeal.of(reader, in: tx)
             let roles = try Directory.roles(of: reader, in: tx)

@@ -27,7 +27,8 @@ struct AskPage: Page {
 
 extension AskPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, question) = (try await FormRenderer(for: visit, errors: errors), AppealInputs.question)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let question = AppealInputs.question
         let schools = try await database.read { try AppealPlaces.schools(of: visit, in: $0) }
         guard !schools.isEmpty else { throw Problem.notFound }
         let contacts = schools.flatMap(\.contacts).map { Contact(question: $0.question, name: $0.name, phone: $0.phone) }

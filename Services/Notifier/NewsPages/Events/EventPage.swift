@@ -28,7 +28,8 @@ extension EventPage {
     init(for visit: Visit, _ database: Database) async throws {
         let id = try visit.uuid("event")
         let found = try await database.read { try Found(id, for: visit.viewer, in: $0) }
-        let (event, facts) = (found.event, found.event.facts)
+        let event = found.event
+        let facts = found.event.facts
         let isOpen = !event.isCancelled && facts.ends > visit.now
         self.init(
             title: facts.title, organisation: found.school?.name ?? "", when: visit.when(facts, at: found.school), place: facts.place,

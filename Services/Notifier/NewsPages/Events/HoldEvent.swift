@@ -45,7 +45,8 @@ struct HoldEvent: Sendable {
     }
 
     func change(_ visit: Visit) async throws -> Answer {
-        let (id, reader) = (try visit.uuid("event"), try await visit.formReader())
+        let id = try visit.uuid("event")
+        let reader = try await visit.formReader()
         try await database.transaction { tx in
             let found = try EventPage.Found(id, for: visit.viewer, in: tx)
             guard found.isOwn else { throw Problem.notFound }

@@ -20,12 +20,14 @@ struct WriteEventPage: Page {
 extension WriteEventPage {
     /// - Parameter id: of the event that is changed; nil for a new one.
     init(for visit: Visit, _ database: Database, changing id: UUID? = nil, errors: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), HoldEvent.inputs)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let inputs = HoldEvent.inputs
         let (known, right) = try await database.read { tx -> (EventPage.Found?, PublishingRight) in
             (try id.map { try EventPage.Found($0, for: visit.viewer, in: tx) }, try PublishingRight(of: visit.viewer, in: tx))
         }
         if let known, !known.isOwn { throw Problem.notFound }
-        let (facts, zone) = (known?.event.facts, known?.school?.zone ?? visit.zone)
+        let facts = known?.event.facts
+        let zone = known?.school?.zone ?? visit.zone
         let fields: [Field] = [
             form.field(inputs.headline, facts?.title), form.field(inputs.day, facts.map { zone.day(of: $0.begins) }),
             form.field(inputs.begins, facts.map { zone.timeOfDay(of: $0.begins) }),

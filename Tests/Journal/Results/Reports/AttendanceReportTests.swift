@@ -62,7 +62,8 @@ import Testing
         let days = ["7Б,mon", "7Б,tue", "7Б,wed", "7А,mon"]
         let lines = ["class,day,number,subject,teacher,room"] + days.flatMap { day in (1...6).map { "\(day),\($0),Биология,," } }
         let timetable = ImportTimetable(table: try NamedRows(text: lines.joined(separator: "\n")))
-        let (other, begin) = (ClassChanged(classID: otherClass, schoolID: school.school, version: 1, grade: 7, letter: "А"), try day(2))
+        let other = ClassChanged(classID: otherClass, schoolID: school.school, version: 1, grade: 7, letter: "А")
+        let begin = try day(2)
         try await school.database.transaction { [school] tx in
             try Directory.apply([Told(other)], in: tx)
             _ = try timetable.run(school: school.school, from: begin, at: School.noon, in: tx)
@@ -158,7 +159,8 @@ import Testing
     @Test("MV-7: who changed class counts once for the school, with all he missed; who left is named with his new school")
     func moved() async throws {
         try await open()
-        let (lyceum, theirClass) = (UUID.v7(), UUID.v7())
+        let lyceum = UUID.v7()
+        let theirClass = UUID.v7()
         try await school.database.transaction { tx in
             let named = SchoolChanged(
                 schoolID: lyceum, version: 1, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)

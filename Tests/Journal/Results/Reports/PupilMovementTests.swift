@@ -37,7 +37,8 @@ import Testing
     }
 
     @Test("MV-7: 612 + 9 − 14 = 607, and moves between classes count for the classes alone") func example() throws {
-        let (sideways, upwards) = (UUID.v7(), UUID.v7())
+        let sideways = UUID.v7()
+        let upwards = UUID.v7()
         var stays = (0..<596).map { stay(in: $0 % 3) }
         stays += (0..<9).map { stay(in: 0, from: 62 + $0) }
         stays += (0..<14).map { stay(in: 1, until: 70 + $0) }
@@ -63,7 +64,8 @@ import Testing
         var chance = SeededGenerator(seed: seed)
         let stays = (0..<30).flatMap { _ -> [ClassStay] in
             let days = Set((0..<3).map { _ in Int.random(in: -20...260, using: &chance) }).sorted()
-            let (pupil, begins) = (UUID.v7(), [nil] + days.map(Optional.some))
+            let pupil = UUID.v7()
+            let begins = [nil] + days.map(Optional.some)
             return zip(begins, days.map { Optional($0 - 1) } + [nil]).compactMap { from, until in
                 // The fourth place is another school, the fifth none.
                 let place = Int.random(in: 0...4, using: &chance)

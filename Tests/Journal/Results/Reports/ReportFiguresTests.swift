@@ -85,7 +85,8 @@ import Web
 
     private func history(seed: Int) async throws -> History {
         var random = SeededGenerator(seed: seed)
-        var (grades, names): ([UUID: Int], [UUID: String]) = ([school.schoolClass: 7], [school.schoolClass: "7 «Б»"])
+        var grades: [UUID: Int] = [school.schoolClass: 7]
+        var names: [UUID: String] = [school.schoolClass: "7 «Б»"]
         var byGrade = [7: [school.schoolClass]]
         for (grade, letter) in [(1, "А"), (6, "А"), (7, "А"), (9, "А"), (10, "А"), (10, "Б")] {
             let id = try await reported.addClass(grade, letter)
@@ -93,10 +94,12 @@ import Web
             byGrade[grade, default: []].append(id)
         }
         let september = try day("2026-09-01")
-        var (pupils, results) = ([ReportedSchool.Pupil](), [Result]())
+        var pupils = [ReportedSchool.Pupil]()
+        var results = [Result]()
         for number in 0..<45 {
             let grade = [1, 7, 7, 10, 10][number % 5]
-            let (homes, change) = ((byGrade[grade] ?? []).shuffled(using: &random), september + (1 + random.below(78)))
+            let homes = (byGrade[grade] ?? []).shuffled(using: &random)
+            let change = september + (1 + random.below(78))
             var stays: [(schoolClass: UUID, from: Day?, until: Day?)] = (byGrade[grade - 1] ?? []).map { ($0, nil, september - 1) }
             switch random.below(6) {
             case 0 where homes.count > 1: stays += [(homes[0], september, change - 1), (homes[1], change, nil)]
@@ -251,7 +254,8 @@ import Web
     @Test("MK-4, MK-6, FM-8: the report's averages are the report card's, whichever attempt counts") func averages() async throws {
         try await reported.open()
         var random = SeededGenerator(seed: 41)
-        let (first, typed) = (try day("2026-11-02"), ["5", "4", "3", "2", "5-", "2→4", "4→3→5", "4/3", "зач", "н", ""])
+        let first = try day("2026-11-02")
+        let typed = ["5", "4", "3", "2", "5-", "2→4", "4→3→5", "4/3", "зач", "н", ""]
         for offset in 0..<12 {
             let cells = [school.masha: typed[random.below(typed.count)], school.egor: typed[offset % typed.count]]
             try await write(cells, on: first + offset, tenths: [0, 10, 15, 20][random.below(4)])

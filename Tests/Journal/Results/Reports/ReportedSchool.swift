@@ -83,8 +83,12 @@ struct ReportedSchool: Sendable {
 
     func set(_ results: [Result]) async throws {
         let ids = results.map { SubjectResult.id($0.pupil, $0.year, ResultPart($0.part) ?? .year, $0.subject) }
-        let (pupils, grades, years) = (results.map(\.pupil), results.map(\.grade), results.map(\.year))
-        let (parts, subjects, values) = (results.map(\.part), results.map(\.subject), results.map(\.value))
+        let pupils = results.map(\.pupil)
+        let grades = results.map(\.grade)
+        let years = results.map(\.year)
+        let parts = results.map(\.part)
+        let subjects = results.map(\.subject)
+        let values = results.map(\.value)
         try await school.database.execute(
             """
             insert into result (id, school_id, person_id, grade, year, part, title, subject, value, set_by_name, set_at, set_on)

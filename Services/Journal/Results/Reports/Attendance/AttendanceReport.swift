@@ -192,7 +192,8 @@ struct AttendanceReport: SchoolReport {
 
     /// The month or week that the report is narrowed to.
     private var within: String? {
-        let (week, month) = (scope.filter.week?.monday, scope.filter.month)
+        let week = scope.filter.week?.monday
+        let month = scope.filter.month
         let words = [month.map { visit.format.month($0) }, week.map { visit.format.days($0, $0 + 6) }].compactMap(\.self)
         return words.isEmpty ? nil : words.joined(separator: ", ")
     }

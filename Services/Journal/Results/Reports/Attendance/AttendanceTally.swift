@@ -41,7 +41,8 @@ enum AbsenceMeasure: String, CaseIterable, Sendable {
     }
 
     func column(_ visit: Visit) -> TableColumn {
-        let (days, lessons) = (visit.tr("Days"), visit.tr("Lessons"))
+        let days = visit.tr("Days")
+        let lessons = visit.tr("Lessons")
         return switch self {
         case .days: TableColumn(visit.tr("all missed"), .figure, group: days)
         case .illDays: TableColumn(visit.tr("of them ill"), .figure, group: days)

@@ -93,7 +93,8 @@ extension ClassReportPage {
             return names.isEmpty ? nil : Names(title: standing.title(visit), count: names.count, names: names.joined(separator: "; "))
         }
         rows = pupils.enumerated().map { index, pupil in
-            let (values, missed) = (pupil.results.values, read.absences.count(of: pupil.results.id).lessons)
+            let values = pupil.results.values
+            let missed = read.absences.count(of: pupil.results.id).lessons
             return Row(
                 number: index + 1, name: pupil.name, marks: subjects.map { MarkCell(values[$0] ?? "") },
                 average: Figures.text(Figures(values.values).mean, visit.language), missed: missed == 0 ? "" : "\(missed)")

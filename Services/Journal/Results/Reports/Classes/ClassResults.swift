@@ -13,7 +13,8 @@ struct ClassResults: Sendable {
     let subjects: SubjectFigures
 
     init(_ scope: ReportScope, in tx: borrowing Transaction) throws {
-        let (results, days) = (try PeriodResults(scope.classes, today: scope.today, in: tx), scope.countedDays)
+        let results = try PeriodResults(scope.classes, today: scope.today, in: tx)
+        let days = scope.countedDays
         self.scope = scope
         self.results = results
         movement = scope.movement(days)

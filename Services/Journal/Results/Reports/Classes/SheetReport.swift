@@ -36,14 +36,16 @@ enum SheetReport: SchoolReport {
     }
 
     private static func sheet(of one: ReportClass, _ read: ClassResults, _ list: ReportPupils, _ visit: Visit) -> ReportTable {
-        let (scope, period) = (read.scope, one.days.key)
+        let scope = read.scope
+        let period = one.days.key
         let pupils = list.sorted(read.results.pupils(of: [one]))
         let figures = read.results.subjectFigures(of: [one])
         // A subject whose marks are all still to be set has its empty column.
         let subjects = Set(figures.keys).union(read.results.missing[one.id].map { Array($0.counts.keys) } ?? []).sorted()
         let hasBehaviour = pupils.contains { $0.behaviour != nil }
         let rows = pupils.map { pupil in
-            let (isOpen, absences) = (scope.mayOpen(pupil.id), read.absences.count(of: pupil.id))
+            let isOpen = scope.mayOpen(pupil.id)
+            let absences = read.absences.count(of: pupil.id)
             let name = list.name(pupil.id, of: one.id)
             let missed = isOpen ? Routes.address("/journal/children/{child}/results/missed", pupil.id, query: ["period": period]) : nil
             let marks = subjects.map { subject in
@@ -81,9 +83,8 @@ enum SheetReport: SchoolReport {
             visit.tr("Mean marks by class"),
             columns: [TableColumn(visit.tr("Class"))] + subjects.map { TableColumn($0, .figure, isTurned: true) } + sumColumns(visit),
             rows: ClassRows(scope, visit).rows(of: Self.self) { row in
-                let (figures, absences) = (
-                    read.results.subjectFigures(of: row.classes), read.absences.count(ofClasses: row.classes.map(\.id))
-                )
+                let figures = read.results.subjectFigures(of: row.classes)
+                let absences = read.absences.count(ofClasses: row.classes.map(\.id))
                 let all = Figures(counts: figures.values.reduce(into: [:]) { $0.merge($1.counts, uniquingKeysWith: +) })
                 let missed = scope.address(Self.self, row.filter(list: ClassFigure.missed(.missed).list))
                 let means = subjects.map { subject in

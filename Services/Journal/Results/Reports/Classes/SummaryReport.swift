@@ -36,7 +36,8 @@ enum SummaryReport: SchoolReport {
     private static func sheets(_ scope: ReportScope, isTitled: Bool, _ visit: Visit, in tx: borrowing Transaction) throws -> [ReportPart] {
         let leavers = Dictionary(scope.classes.map { ($0.id, Self.leavers(of: $0, scope)) }, uniquingKeysWith: { $1 })
         func listed(_ one: ReportClass) -> [UUID] { one.pupils + (leavers[one.id] ?? [:]).keys.sorted() }
-        let (everybody, marked) = (scope.classes.flatMap(listed), scope.classes.filter { $0.markedPart != nil }.flatMap(listed))
+        let everybody = scope.classes.flatMap(listed)
+        let marked = scope.classes.filter { $0.markedPart != nil }.flatMap(listed)
         var results: [UUID: [String: [String: String]]] = [:]
         for (pupil, part, subjects, values) in try tx.rows(
             """
@@ -50,7 +51,8 @@ enum SummaryReport: SchoolReport {
         let orders = try PupilOrders(of: everybody, school: scope.school.id, in: tx)
         let children = Dictionary(try Directory.children(everybody, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         return scope.classes.filter { !isTitled || !$0.pupils.isEmpty }.map { one in
-            var (departures, decisions) = ([UUID: String](), [UUID: String]())
+            var departures = [UUID: String]()
+            var decisions = [UUID: String]()
             for (pupil, day) in leavers[one.id] ?? [:] {
                 let isGirl = children[pupil]?.gender == .female
                 departures[pupil] = isGirl ? visit.tr("she left on %@", day.short) : visit.tr("he left on %@", day.short)

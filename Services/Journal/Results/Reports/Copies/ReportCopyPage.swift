@@ -43,7 +43,8 @@ extension ReportCopyPage {
 
     static func read(_ visit: Visit, _ database: Database) async throws -> ReportCopyPage {
         let read = try await database.read { try Reading(visit, in: $0) }
-        let (copy, report) = (read.copy, read.report)
+        let copy = read.copy
+        let report = read.report
         let about = [ReportScope.title(ofGrade: copy.grade, visit), report.period, visit.tr("as of %@", visit.format.date(read.day))]
         var head = ReportHead(heading: report.title, about: about.joined(separator: " · "))
         let others = read.content.reports.map { LinkRow.Link($0.title, copy.address($0.key), isCurrent: $0.key == report.key) }

@@ -73,9 +73,11 @@ struct MoveTables {
     func table(_ title: String, _ moves: [PupilMovement.Move]) -> ReportTable {
         let titles = [visit.tr("Pupil"), visit.tr("Date of birth"), visit.tr("Class"), visit.tr("Arrived on"), visit.tr("From where")]
         let leaving = [visit.tr("Left on"), visit.tr("To where")]
-        let (hasArrivals, hasLeavers) = (moves.contains(where: \.isArrival), moves.contains { !$0.isArrival })
+        let hasArrivals = moves.contains(where: \.isArrival)
+        let hasLeavers = moves.contains { !$0.isArrival }
         let rows = sorted(moves).map { move in
-            let (said, nothing): ([ReportCell], [ReportCell]) = ([.day(move.day), words.other(of: move)], [.empty, .empty])
+            let said: [ReportCell] = [.day(move.day), words.other(of: move)]
+            let nothing: [ReportCell] = [.empty, .empty]
             var cells: [ReportCell] = [name(of: move), .birthday(of: move.personID), words.className(of: move)]
             if hasArrivals { cells += move.isArrival ? said : nothing }
             if hasLeavers { cells += move.isArrival ? nothing : said }

@@ -16,7 +16,8 @@ struct SummerMovement {
     /// The summer before a school's first period, or after its last one once that is over; nil for any other report, and where nobody moved.
     init?(_ scope: ReportScope) {
         guard scope.level == .school, scope.filter == ReportFilter() else { return nil }
-        let (whole, shown) = (scope.parts.year, scope.days)
+        let whole = scope.parts.year
+        let shown = scope.days
         let isAfter = shown.lastDay == whole.lastDay && whole.lastDay < scope.today
         guard isAfter || shown.firstDay <= whole.firstDay else { return nil }
         let ended = isAfter ? scope.year : scope.year - 1

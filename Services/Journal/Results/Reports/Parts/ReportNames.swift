@@ -13,7 +13,8 @@ struct ReportNames: Sendable {
     private let birthdays: [UUID: Day]
 
     init(of parts: [ReportPart], in tx: borrowing Transaction) throws {
-        var (pupils, staff) = (Set<UUID>(), Set(parts.flatMap(\.signatures).compactMap(\.person)))
+        var pupils = Set<UUID>()
+        var staff = Set(parts.flatMap(\.signatures).compactMap(\.person))
         var born = Set<UUID>()
         for part in parts {
             for cell in part.figures.map(\.cell) + part.tables.flatMap(\.rows).flatMap(\.cells) {
@@ -104,7 +105,8 @@ struct ReportNames: Sendable {
 extension ReportTable {
     /// For each row its number. Further rows of one pupil have none, and neither has a total.
     fileprivate var numbers: [Int?] {
-        var (count, last): (Int, UUID?) = (0, nil)
+        var count: Int = 0
+        var last: UUID? = nil
         return rows.map { row in
             let pupil = row.cells.first?.pupilID
             defer { last = pupil }

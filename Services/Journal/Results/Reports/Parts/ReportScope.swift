@@ -82,7 +82,8 @@ struct ReportScope: Sendable {
             guard let record = try Directory.schoolClass(try visit.uuid("class"), in: tx) else { throw Problem.notFound }
             address = ReportAddress(school: record.schoolID, level: .schoolClass(record.id))
         case .own:
-            let (schools, asked) = (try Self.ownSchools(visit, in: tx), visit.query(Self.query.school))
+            let schools = try Self.ownSchools(visit, in: tx)
+            let asked = visit.query(Self.query.school)
             guard let school = schools.first(where: { $0.id == asked }) ?? schools.first else { throw Problem.notFound }
             address = ReportAddress(school: school.id, level: .own)
         }
@@ -97,7 +98,8 @@ struct ReportScope: Sendable {
     /// - Parameter isAllowed: whether it has checked the year too. Otherwise a class's earlier pupils are for the heads alone.
     init(_ address: ReportAddress, isWhole: Bool = false, isAllowed: Bool = false, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let school = try Directory.school(address.school, in: tx) else { throw Problem.notFound }
-        let (today, level) = (visit.today, address.level)
+        let today = visit.today
+        let level = address.level
         var filter = address.filter
         if level == .own { filter.teacher = visit.viewer.personID }
         let isHead = try Directory.schools(of: visit.viewer, .closePeriods, in: tx).contains { $0.id == school.id }
@@ -190,7 +192,8 @@ struct ReportScope: Sendable {
                 where o.school_id = \(school) and (o.year, o.part, o.grade) = (c.year, c.part, c.grade) and not o.ended
                     and o.until_on >= \(today))
             """, as: UUID?.self, Int?.self, String?.self, Int?.self)
-        var (ended, closings) = ([UUID](), [Closing]())
+        var ended = [UUID]()
+        var closings = [Closing]()
         for (id, year, part, grade) in rows {
             if let year, let part, let grade {
                 closings.append(Closing(year: year, part: part, grade: grade, copy: id))

@@ -55,7 +55,8 @@ struct AveragesReport: SchoolReport {
     static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let (all, results) = try ReportedSubject.all(in: scope, visit, in: tx)
         let taught = all.filter { $0.schoolClass.markedPart != nil }
-        let (ids, subjects) = (Set(taught.map(\.schoolClass.id)), Set(taught.map(\.subject)))
+        let ids = Set(taught.map(\.schoolClass.id))
+        let subjects = Set(taught.map(\.subject))
         let averages = try PeriodAverages(
             of: scope.classes.filter { ids.contains($0.id) }, subject: subjects.count == 1 ? subjects.first : nil, scope, in: tx)
         var bySubject: [ObjectIdentifier: [Line]] = [:]
@@ -139,7 +140,8 @@ struct AveragesReport: SchoolReport {
         return list.table(
             title, columns: columns + (reasons.isEmpty ? [] : [TableColumn(visit.tr("Reason"))]),
             rows: lines.map { line in
-                let (one, findings) = (line.taught, line.findings)
+                let one = line.taught
+                let findings = line.findings
                 let query: TeacherAddress.Query = ["subject": one.subject, "period": one.schoolClass.days.key]
                 let register = one.isOpen ? TeacherAddress.register(one.schoolClass.id, group: one.group, query: query) : nil
                 let cells: [ReportCell] = [

@@ -52,7 +52,9 @@ struct PeriodAverages: Sendable {
 
     /// The marks that ``WorkMark/countedNumber`` counts, with weights in sixths of a tenth: given ones, owed ones and another school's.
     private static func marks(of classes: [ReportClass], _ subject: String?, _ days: ClosedRange<Day>, today: Day) -> SQL {
-        let (pupils, from, to) = (classes.flatMap(\.pupils), days.lowerBound, days.upperBound)
+        let pupils = classes.flatMap(\.pupils)
+        let from = days.lowerBound
+        let to = days.upperBound
         let own: SQL = "person_id = any(\(pupils)) and lesson_day between \(from) and \(to) and not ended"
         let inSubject: SQL = subject.map { "and lesson_subject = \($0)" } ?? ""
         let ofSubject: SQL = subject.map { "and subject = \($0)" } ?? ""

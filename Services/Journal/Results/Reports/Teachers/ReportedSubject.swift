@@ -173,7 +173,8 @@ private struct SubjectStaff {
     }
 
     func teachers(of learners: UUID, _ subject: String, in one: ReportClass) -> [UUID] {
-        let (first, last) = (one.days.firstDay, max(one.days.firstDay, one.countingDay))
+        let first = one.days.firstDay
+        let last = max(one.days.firstDay, one.countingDay)
         let then = (spans[learners] ?? []).filter { $0.subject == subject && ($0.from ?? last) <= last && first <= ($0.until ?? first) }
         return Set(then.map(\.personID)).sorted()
     }

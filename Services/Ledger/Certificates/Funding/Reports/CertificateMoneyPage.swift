@@ -104,7 +104,9 @@ extension CertificateMoneyPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { try Reading(visit, in: $0) }
-        let (school, shown, chosen) = (read.school.id, read.year, read.month)
+        let school = read.school.id
+        let shown = read.year
+        let chosen = read.month
         func address(year: Int? = nil, month: Month? = nil, page: Int? = nil, fragment: String? = nil) -> String {
             Routes.address(
                 "/ledger/schools/{school}/certificate-money", school, query: ["year": year, "month": month?.iso, "page": page],
@@ -179,7 +181,8 @@ extension CertificateMoneyPage {
 
 extension CertificateMoneyPage.Cap {
     fileprivate init(_ cap: Money, used: Money, hasLapsed: Bool, _ visit: Visit) {
-        let (free, percent) = (max(cap - used, .zero), used >= cap ? 100 : CertificateMoneyPage.percent(used, of: cap))
+        let free = max(cap - used, .zero)
+        let percent = used >= cap ? 100 : CertificateMoneyPage.percent(used, of: cap)
         self.init(
             amount: cap, amountText: visit.money(cap), free: free, freeText: visit.money(free),
             freeTitle: hasLapsed ? visit.tr("Not spent, and not carried over") : visit.tr("Free under the cap"), used: percent,

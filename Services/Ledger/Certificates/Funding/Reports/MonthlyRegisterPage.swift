@@ -109,7 +109,9 @@ extension MonthlyRegisterPage {
 
     init(_ reader: Reader, for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { try Reading(reader, visit, in: $0) }
-        let (school, shown, payers) = (read.school, read.month, read.payers)
+        let school = read.school
+        let shown = read.month
+        let payers = read.payers
         func address(_ month: Month, page: Int? = nil) -> String {
             let query: KeyValuePairs<String, (any AddressValue)?> = ["month": month.iso, "page": page]
             return reader == .payer
@@ -127,12 +129,14 @@ extension MonthlyRegisterPage {
         (advanceDay, paymentDay) = (MonthlyRegister.advanceDay(of: shown), MonthlyRegister.paymentDay(of: shown))
         (advanceDayText, paymentDayText) = (visit.date(advanceDay), visit.date(paymentDay))
         totals = payers.map { name, lines in
-            let (sum, advance) = (lines.map(\.sum).total, lines.map(\.advance).total)
+            let sum = lines.map(\.sum).total
+            let advance = lines.map(\.advance).total
             return Total(
                 payer: name, contracts: lines.count, sum: sum, sumText: visit.money(sum), advance: advance,
                 advanceText: visit.money(advance), due: sum - advance, dueText: visit.money(sum - advance))
         }
-        let (paid, owed) = (read.parents.values.map(\.paid).total, read.parents.values.map(\.owed).total)
+        let paid = read.parents.values.map(\.paid).total
+        let owed = read.parents.values.map(\.owed).total
         parents = read.parents.isEmpty ? nil : Parents(paid: paid, paidText: visit.money(paid), owed: owed, owedText: visit.money(owed))
         tabs = reader == .organisation && visit.sections.contains("applications") ? Self.tabs(school, visit) : nil
         lines = page.rows.map { line in
