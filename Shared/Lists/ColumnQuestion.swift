@@ -53,7 +53,7 @@ public struct ColumnQuestion: Sendable {
     }
 
     /// - Parameters:
-    ///   - address: of the list; the question stands below it.
+    ///   - address: of the question.
     ///   - another: where another file is brought.
     public func page(
         _ visit: Visit, about file: TableFile, at address: String, another: String, section: String, wrong: FieldErrors = FieldErrors()
@@ -65,14 +65,14 @@ public struct ColumnQuestion: Sendable {
         let meanings = chosen.table.columns.map { (value: $0.key, title: $0.title.prefix(1).uppercased() + $0.title.dropFirst()) }
         let doubts = found.doubts.map(\.sentence)
         return ColumnsPage(
-            title: visit.tr("What stands in the columns?"), section: section, fileName: file.name, action: "\(address)/columns",
+            title: visit.tr("What stands in the columns?"), section: section, fileName: file.name, action: address,
             another: another,
             kinds: kinds.count < 2
                 ? nil
                 : LinkRow(
                     visit.tr("Which list is it?"),
                     kinds.map {
-                        .init(visit.tr($0.title), "\(address)/columns?kind=\($0.table.name)", isCurrent: $0.table.name == chosen.table.name)
+                        .init(visit.tr($0.title), "\(address)?kind=\($0.table.name)", isCurrent: $0.table.name == chosen.table.name)
                     }),
             kind: chosen.table.name,
             needed: found.missing.isEmpty ? nil : visit.tr("Not found yet: %@.", found.missing.map { "«\($0)»" }.joined(separator: ", ")),

@@ -4,7 +4,7 @@ import Kernel
 public import Postgres
 public import Web
 
-/// Where a school imports one kind of file: the address, who may use it, and the fields of its forms.
+/// Where one kind of file is imported: the address, who may use it, and the fields of its forms.
 public struct ImportEndpoint: Sendable {
     /// The size of a form with a file to import.
     public static let maximumBytes = 10 << 20
@@ -16,8 +16,14 @@ public struct ImportEndpoint: Sendable {
     /// The name of the path's parameter that identifies an upload.
     let parameter: String
     let permission: Permission
-    /// The field beside which a file is refused.
-    let file: Input<FormFile>
+    /// The name of the field beside which a file is refused.
+    let file: String
+    /// What the permission is checked against.
+    public var subject = RouteSubject.school(parameter: "school")
+    /// The size of the form that uploads, in bytes. Its file has ``maximumBytes`` at most in any case.
+    public var maximumFormBytes = Self.maximumBytes
+    /// The parameters that name the owner beside the path.
+    public var ownerQuery: (any Inputs)?
     /// The parameters of the upload page.
     public var query: (any Inputs)?
     /// All fields of the form that uploads.
@@ -31,11 +37,11 @@ public struct ImportEndpoint: Sendable {
     /// It runs when the upload is opened. A migration would miss what an earlier version stores until it is stopped.
     public var adoption: (@Sendable (_ upload: UUID, _ school: UUID) -> SQL)?
 
-    public init(_ path: String, parameter: String, _ permission: Permission, file: Input<FormFile>) {
+    public init<File>(_ path: String, parameter: String, _ permission: Permission, file: Input<File>) {
         self.path = path
         self.parameter = parameter
         self.permission = permission
-        self.file = file
+        self.file = file.name
         uploadInputs = file
     }
 

@@ -39,13 +39,16 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     }
 
     /// Returns the file that was uploaded at this route for this school; nil when there is none, or it has expired.
+    ///
+    /// - Parameter author: who must have uploaded it; nil for anybody.
     public static func read(
-        _ id: UUID, at door: String, _ school: UUID, in transaction: borrowing Transaction
+        _ id: UUID, at door: String, _ school: UUID, by author: UUID? = nil, in transaction: borrowing Transaction
     ) throws -> Self? {
         try transaction.record(
             """
             select file_name, content, about, outcome, account from brought_list
             where id = \(id) and door = \(door) and school_id = \(school)
+                and brought_by = coalesce(\(author), brought_by)
             """
         ) { row in
             try Self(

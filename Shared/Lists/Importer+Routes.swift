@@ -1,28 +1,23 @@
 import Directory
-import Foundation
+public import Foundation
 import HTTPTypes
 import Kernel
-import Postgres
+public import Postgres
 public import Spreadsheet
 import Tables
 public import Web
 
-/// The steps of every import: upload, choose columns, preview, load.
+/// The steps of a school's import after the upload: preview and load.
 extension Importer {
-    public func didChooseColumns(of upload: ImportedFile<Outcome>, _ visit: Visit) async throws {}
-
     /// Declares the routes of all steps. Each but the upload page waits for its reader's turn.
     public func addRoutes(to book: inout RouteBook) {
         let endpoint = endpoint
         let permission = endpoint.permission
-        let school = RouteSubject.school(parameter: "school")
+        let school = endpoint.subject
         book.page(endpoint.path, permission, about: school, inputs: endpoint.query) {
             try await uploadPage($0, errors: FieldErrors())
         }
-        book.form(
-            endpoint.path, permission, about: school, most: ImportEndpoint.maximumBytes, inputs: endpoint.uploadInputs,
-            again: { try await uploadPage($0, errors: $1) }
-        ) { try await store($0) }
+        addUploadRoutes(to: &book)
         book.page(endpoint.uploadPath, permission, about: school) { try await previewPage($0, errors: FieldErrors()) }
         book.form(
             endpoint.uploadPath, permission, about: school, inputs: endpoint.loadInputs,
@@ -30,50 +25,91 @@ extension Importer {
         ) { visit in
             try await withUpload(visit) { try await load($0, visit) }
         }
+        book.markHeavy(from: endpoint.path)
+    }
+
+    private func previewPage(_ visit: Visit, errors: FieldErrors) async throws -> Preview {
+        try await withUpload(visit) { try await preview(of: $0, visit, errors: errors) }
+    }
+}
+
+/// The first steps of every import: upload and choose columns.
+extension UploadReceiver {
+    public func didChooseColumns(of upload: ImportedFile<Outcome>, _ visit: Visit) async throws {}
+
+    public func owner(_ visit: Visit) async throws -> ImportOwner {
+        let endpoint = endpoint
+        let school = try visit.uuid("school")
+        return ImportOwner(
+            school: school, door: endpoint.path, uploadPage: endpoint.address(at: school),
+            preview: { endpoint.address(of: $0, at: school) },
+            columns: { endpoint.address(of: $0, at: school) + "/columns" })
+    }
+
+    /// Declares the form that uploads and the question about columns. They wait for their reader's turn.
+    public func addUploadRoutes(to book: inout RouteBook) {
+        let endpoint = endpoint
+        let permission = endpoint.permission
+        func withOwner(_ inputs: any Inputs) -> any Inputs { endpoint.ownerQuery.map { inputs.and($0) } ?? inputs }
+        book.form(
+            endpoint.path, permission, about: endpoint.subject, most: endpoint.maximumFormBytes,
+            inputs: withOwner(endpoint.uploadInputs), again: { try await uploadPage($0, errors: $1) }
+        ) { try await upload($0) }
         let columns = endpoint.uploadPath + "/columns"
-        book.page(columns, permission, about: school, inputs: ColumnQuestion.inputs.kind) {
+        book.page(columns, permission, about: endpoint.subject, inputs: withOwner(ColumnQuestion.inputs.kind)) {
             try await columnsPage($0, errors: FieldErrors())
         }
         book.form(
-            columns, permission, about: school, inputs: ColumnQuestion.inputs,
+            columns, permission, about: endpoint.subject, inputs: withOwner(ColumnQuestion.inputs),
             again: { try await columnsPage($0, errors: $1) }
         ) { try await chooseColumns($0) }
         book.markHeavy(from: endpoint.path)
     }
 
-    /// Returns what the path's school calls the columns of its lists.
+    /// Returns what the owner's school calls the columns of its lists.
     public func columnNames(_ visit: Visit) async throws -> ColumnNames {
-        let school = try visit.uuid("school")
+        let school = try await owner(visit).school
         return try await database.read { try ColumnNames.of(school, in: $0) }
     }
 
-    /// Stores an upload. It is read at once, so that a file of another kind is refused beside its field.
-    private func store(_ visit: Visit) async throws -> Answer {
-        let endpoint = endpoint
-        let school = try visit.uuid("school")
+    /// Takes an upload. It is read at once, so that a file of another kind is refused beside its field.
+    private func upload(_ visit: Visit) async throws -> Answer {
+        let owner = try await owner(visit)
         let received: ReceivedFile
         do { received = try await receive(visit) } catch {
-            throw FieldErrors(endpoint.file, try visit.reason(of: error))
+            throw FieldErrors([endpoint.file: try visit.reason(of: error)])
         }
-        let file = received.reduced == nil ? received.file : FormFile(name: received.file.name, content: Data())
-        let id = try await database.transaction { tx in
-            let id = try ImportedList.keep(
-                file, at: endpoint.path, school, about: received.about, by: visit.viewer.personID, now: visit.now,
-                until: endpoint.life.map { visit.now.addingTimeInterval($0) }, in: tx)
-            if let table = received.reduced { try ImportedList.keepOnlyKnown(of: table, as: id, in: tx) }
-            return id
-        }
-        return .seeOther(endpoint.address(of: id, at: school) + (received.asksForColumns ? "/columns" : ""))
+        let id = try await database.transaction { try store(received, for: owner, visit, in: $0) }
+        return .seeOther(received.asksForColumns ? owner.columns(id) : owner.preview(id))
     }
 
-    /// Returns the upload that the path names, if it was made at this endpoint for the path's school.
+    /// Stores a file for its owner, and returns the upload's identifier.
+    @discardableResult
+    public func store(
+        _ received: ReceivedFile, for owner: ImportOwner, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> UUID {
+        let file = received.reduced == nil ? received.file : FormFile(name: received.file.name, content: Data())
+        let id = try ImportedList.keep(
+            file, at: owner.door, owner.school, about: received.about, by: visit.viewer.personID, now: visit.now,
+            until: endpoint.life.map { visit.now.addingTimeInterval($0) }, in: tx)
+        if let table = received.reduced { try ImportedList.keepOnlyKnown(of: table, as: id, in: tx) }
+        try received.whenStored?(id, tx)
+        return id
+    }
+
+    /// Returns an upload if it is this owner's.
+    public func find(
+        _ id: UUID, of owner: ImportOwner, in tx: borrowing Transaction
+    ) throws -> ImportedFile<Outcome>? {
+        try ImportedFile.read(id, at: owner.door, owner.school, by: owner.author, in: tx)
+    }
+
+    /// Returns the upload that the path names, if it is the owner's whom the request names.
     func find(_ visit: Visit) async throws -> ImportedFile<Outcome> {
-        let endpoint = endpoint
-        let school = try visit.uuid("school")
+        let owner = try await owner(visit)
         let id = try visit.uuid(endpoint.parameter)
-        if let adoption = endpoint.adoption { try await database.execute(adoption(id, school)) }
-        let found = try await database.read { try ImportedFile<Outcome>.read(id, at: endpoint.path, school, in: $0) }
-        guard let found else { throw Problem.notFound }
+        if let adoption = endpoint.adoption { try await database.execute(adoption(id, owner.school)) }
+        guard let found = try await database.read({ try find(id, of: owner, in: $0) }) else { throw Problem.notFound }
         return found
     }
 
@@ -82,13 +118,14 @@ extension Importer {
         _ visit: Visit, _ step: (ImportedFile<Outcome>) async throws -> Value
     ) async throws -> Value {
         let upload = try await find(visit)
-        do { return try await step(upload) } catch {
-            throw Problem(.unprocessableContent, "This list cannot be read", detail: try visit.reason(of: error))
-        }
+        return try await readingAgain(visit) { try await step(upload) }
     }
 
-    private func previewPage(_ visit: Visit, errors: FieldErrors) async throws -> Preview {
-        try await withUpload(visit) { try await preview(of: $0, visit, errors: errors) }
+    /// Runs a step that reads a stored file, and answers with 422 if that can no longer be read.
+    public func readingAgain<Value>(_ visit: Visit, _ step: () async throws -> Value) async throws -> Value {
+        do { return try await step() } catch {
+            throw Problem(.unprocessableContent, "This list cannot be read", detail: try visit.reason(of: error))
+        }
     }
 
     /// A file that is no table, such as a ZIP of OneRoster, has no page about columns.
@@ -97,12 +134,12 @@ extension Importer {
     }
 
     private func columnsPage(_ visit: Visit, errors: FieldErrors) async throws -> ColumnsPage {
-        let school = try visit.uuid("school")
+        let owner = try await owner(visit)
         let upload = try await find(visit)
         let choice = try await columnChoice(upload, visit)
         return try await choice.question.page(
-            visit, about: choice.file, at: endpoint.address(of: upload.id, at: school),
-            another: choice.another ?? endpoint.address(at: school), section: choice.section, wrong: errors)
+            visit, about: choice.file, at: owner.columns(upload.id), another: choice.another ?? owner.uploadPage,
+            section: choice.section, wrong: errors)
     }
 
     private func chooseColumns(_ visit: Visit) async throws -> Answer {
@@ -112,7 +149,7 @@ extension Importer {
         do { try await didChooseColumns(of: upload, visit) } catch {
             throw FieldErrors(["form": try visit.reason(of: error)])
         }
-        return .seeOther(endpoint.address(of: upload.id, at: try visit.uuid("school")))
+        return .seeOther(try await owner(visit).preview(upload.id))
     }
 }
 

@@ -1,21 +1,23 @@
+public import Foundation
 public import Postgres
 public import Spreadsheet
 public import Tables
 public import Web
 
-/// What is particular to one kind of imported file: how it is read, shown and loaded.
+/// The first steps of every import: how one kind of file is read, whose it is, and what its columns may mean.
 ///
-/// ``addRoutes(to:)`` does the rest for all importers: routes, the size limit, storage, the check of the school, and
-/// the question about columns. A method that cannot read its file throws `FileRefused` or ``UploadRefused``.
-public protocol Importer: Sendable {
+/// ``addUploadRoutes(to:)`` does the rest: the size limit, storage, the check of the owner, and the question about
+/// columns. A method that cannot read its file throws `FileRefused` or ``UploadRefused``.
+public protocol UploadReceiver: Sendable {
     /// What is stored of a file that has been loaded.
     associatedtype Outcome: Codable & Sendable
     associatedtype UploadPage: Page
-    associatedtype Preview: Page
 
     var endpoint: ImportEndpoint { get }
     var database: Database { get }
 
+    /// Returns whose uploads the request is about, or refuses its reader. By default that is the path's school.
+    func owner(_ visit: Visit) async throws -> ImportOwner
     /// Returns the page with the field for the file.
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> UploadPage
     /// Reads the form and its file, and returns what is to be stored.
@@ -24,6 +26,12 @@ public protocol Importer: Sendable {
     func columns(of upload: ImportedFile<Outcome>, _ visit: Visit) async throws -> ColumnChoice
     /// Runs after the school's answer about the columns has been stored.
     func didChooseColumns(of upload: ImportedFile<Outcome>, _ visit: Visit) async throws
+}
+
+/// A school's import, whose preview and loading stand at the address of the upload.
+public protocol Importer: UploadReceiver {
+    associatedtype Preview: Page
+
     /// Returns the page that shows what the file would change, or has changed.
     func preview(of upload: ImportedFile<Outcome>, _ visit: Visit, errors: FieldErrors) async throws -> Preview
     /// Applies the file, whole or not at all.
@@ -43,6 +51,8 @@ public struct ReceivedFile: Sendable {
     let asksForColumns: Bool
     /// A table whose known columns are stored in place of the file.
     var reduced: Table?
+    /// Runs in the transaction that stores the file, with the upload's identifier.
+    public var whenStored: (@Sendable (UUID, borrowing Transaction) throws -> Void)?
 
     /// - Parameters:
     ///   - about: what was chosen beside the file.

@@ -48,6 +48,7 @@ import Testing
         let texts = try files.map { (path: $0, text: try SourceTree.text($0)) }
         func places(_ word: String) -> [String] { texts.filter { $0.text.mentions(word) }.map(\.path) }
         #expect(places("insert into list_upload") + places("insert into timetable_file") == [])
+        #expect(places("insert into quiz_list") == [])
         #expect(places("XML_ParserCreate") + places("XMLParser(") == ["Shared/Tables/XMLReader.swift"])
         #expect(places("DispatchQueue.global()") == ["Shared/Tables/BackgroundThread.swift"])
     }

@@ -146,7 +146,8 @@ struct MenuFileForms {
     func columns(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
         let kept = try await kept(visit)
         return try await kept.question.page(
-            visit, about: kept.source, at: Self.address(of: kept.list.id), another: kept.target.upload, section: "menu", wrong: errors)
+            visit, about: kept.source, at: Self.address(of: kept.list.id) + "/columns", another: kept.target.upload,
+            section: "menu", wrong: errors)
     }
 
     /// Remembers what was said of the columns.

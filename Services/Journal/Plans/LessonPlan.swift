@@ -63,7 +63,7 @@ struct LessonPlan: Sendable {
     let author: UUID
     let authorName: String
     let madeAt: Date
-    /// What of its file was not used or was guessed, while it waits in its preview. Only its author sees it then.
+    /// The account of a file that a version before 0.4.0 left waiting in its preview. Only its author sees that plan.
     let account: CellAccount?
 
     /// In lines: more than any subject has in a year.
@@ -96,15 +96,15 @@ struct LessonPlan: Sendable {
         }
     }
 
-    /// Stores it with its lines, and forgets the school's abandoned previews.
+    /// Stores it with its lines, and forgets the school's abandoned previews of earlier versions.
     func save(_ lines: [PlanLine], in tx: borrowing Transaction) throws {
         try tx.execute(
             "delete from lesson_plan where school_id = \(scope.school) and account is not null and made_at < \(madeAt - Self.waits)")
         try tx.execute(
             """
-            insert into lesson_plan (id, school_id, year, grade, subject, lines, made_by, made_by_name, made_at, account)
-            values (\(id), \(scope.school), \(scope.year), \(scope.grade), \(scope.subject), \(count), \(author), \(authorName), \(madeAt),
-                \(account.map { JSON($0) }))
+            insert into lesson_plan (id, school_id, year, grade, subject, lines, made_by, made_by_name, made_at)
+            values (\(id), \(scope.school), \(scope.year), \(scope.grade), \(scope.subject), \(count),
+                \(author), \(authorName), \(madeAt))
             """)
         try tx.execute(
             """

@@ -1,11 +1,14 @@
 import Directory
 import Files
 import Messaging
+import Lists
 import Postgres
 import Web
 
 /// Where teachers make tests and read what came of them, and where pupils take them.
 enum QuizRoutes {
+    static let upload = "/journal/quizzes/{quiz}/list/preview"
+
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         addQuestions(to: &book, database)
         addLists(to: &book, database)
@@ -57,12 +60,10 @@ enum QuizRoutes {
         let inputs = QuestionListForms.inputs
         book.page(list, .enterLessons, about: Quiz.own) { try await QuestionListPage(for: $0, database) }
         book.form(list, .enterLessons, about: Quiz.own, most: most, inputs: inputs, again: again) { try await forms.addAtOnce($0) }
-        book.page("\(list)/preview", .enterLessons, about: Quiz.own) { try await QuestionPreviewPage(for: $0, database) }
-        book.form("\(list)/preview", .enterLessons, about: Quiz.own, most: most, inputs: inputs, again: again) {
-            try await forms.preview($0)
-        }
+        book.page(upload, .enterLessons, about: Quiz.own) { try await QuestionPreviewPage(for: $0, database) }
+        QuestionImporter(database: database).addUploadRoutes(to: &book)
         book.form("\(list)/columns", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs, again: again) {
-            try await forms.chooseColumns($0)
+            try await forms.chooseAmongRivals($0)
         }
         book.post("\(list)/confirmation", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs.list) {
             try await forms.confirm($0)

@@ -17,6 +17,13 @@ import Testing
         }
     }
 
+    @Test("what a school has said of a column outweighs its title") func chosenColumns() throws {
+        let text = Data("Тема;Материал;Домашнее задание\nРастения;Клетка;§ 1".utf8)
+        let plan = try PlanFile(text, name: "plan.csv", grade: 7, chosen: ["Материал": "topic", "Домашнее задание": ""])
+        #expect(plan.lines == [PlanLine(topic: "Клетка")])
+        #expect(says(plan, "Тема") && says(plan, "Домашнее задание"))
+    }
+
     private func says(_ plan: PlanFile, _ words: String) -> Bool { plan.account.lines.contains { $0.contains(words) } }
 
     private static let expected = [

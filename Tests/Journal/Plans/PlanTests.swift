@@ -207,6 +207,58 @@ import Web
         }
     }
 
+    @Test("strange columns are asked about once, and an upload is its author's for its subject")
+    func columns() async throws {
+        let school = School()
+        try await school.story { client in
+            let desk = try await biology(school, client)
+            let text = ["text": "Материал\tК уроку\tКабинет\nКлетка\t§ 1\t12\nТкани\t§ 2\t14"]
+            let question = try #require(try await desk.browser.post(desk.address("/new"), text).location)
+            let plan = String(try #require(question.firstMatch(of: /new\/([0-9a-f-]{36})\/columns/)).1)
+            Palace.isWhole(try await desk.browser.get(question))
+            let answer = ["kind": "lesson plan", "column-0": "topic", "column-1": "homework"]
+
+            let head = try await biology(school, client, as: school.director)
+            #expect(try await head.browser.get(question).status == .notFound)
+            #expect(try await head.browser.post(question, answer).status == .notFound)
+            let classTeacher = try await biology(school, client, as: school.classTeacher)
+            #expect(try await classTeacher.browser.post(question, answer).status == .forbidden)
+
+            #expect(try await desk.browser.post(question, ["column-1": "homework"]).status == .unprocessableContent)
+            let address = try #require(try await desk.browser.post(question, answer).location)
+            let preview = try await desk.browser.get(address).body
+            #expect(preview.contains("Клетка") && preview.contains("Кабинет") && preview.contains("/columns"))
+            #expect(try await school.database.rows("select count(*) from lesson_plan", as: Int.self) == [0])
+            for _ in 1...2 { #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther) }
+            let lines = try await school.database.rows(
+                "select topic || ' ' || homework from plan_line order by number", as: String.self)
+            #expect(lines == ["Клетка § 1", "Ткани § 2"])
+            #expect(try await school.database.rows("select count(*) from brought_list", as: Int.self) == [0])
+
+            let next = try #require(try await head.browser.post(head.address("/new"), text).location)
+            #expect(next.contains("/plan/preview"))
+            let otherSubject = Desk(browser: head.browser, group: school.schoolClass, subject: "История")
+            #expect(try await otherSubject.send("/preview", ["plan": String(next.suffix(36))]) == .notFound)
+        }
+    }
+
+    @Test("a plan that an earlier version left in its preview is its author's, and can be taken")
+    func earlierPreview() async throws {
+        let school = School()
+        try await school.story { client in
+            let desk = try await biology(school, client)
+            let plan = try await desk.bring(20).plan
+            try await desk.send("/preview", ["plan": plan])
+            try await desk.send("/withdrawal", [:])
+            _ = try await school.database.execute("update lesson_plan set account = \(JSON(CellAccount()))")
+            let head = try await biology(school, client, as: school.director)
+            #expect(try await head.send("/preview", ["plan": plan]) == .notFound)
+            Palace.isWhole(try await desk.browser.get(desk.address("/preview") + "&plan=\(plan)"))
+            #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther)
+            #expect(try await desk.topic("2026-11-13/3") == "Тема 4")
+        }
+    }
+
     @Test("the groups of a class that is divided within the year go on with its plan") func divided() async throws {
         let school = School()
         try await school.story { client in

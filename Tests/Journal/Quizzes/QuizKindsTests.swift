@@ -84,6 +84,58 @@ import Web
         }
     }
 
+    @Test("the columns of a table are chosen, at the test that it was uploaded for") func columns() async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let quiz = try await make(teacher)
+            let other = try await make(teacher)
+            let book = SampleBook("Спросить;Ожидаем\nДважды два?;4").xlsx
+            let sent = try await teacher.post("\(quiz)/list/preview", [:], file: "file", named: "вопросы.xlsx", book)
+            let question = try #require(sent.location)
+            #expect(Self.whole(try await teacher.get(question)).contains("Ожидаем"))
+            let answer = ["column-0": "question", "column-1": "right"]
+            #expect(try await teacher.post(question.replacing(quiz, with: other), answer).status == .notFound)
+            #expect(try await school.reader(school.director, client).post(question, answer).status == .notFound)
+            let address = try #require(try await teacher.post(question, answer).location)
+            let preview = Self.whole(try await teacher.get(address))
+            let seen = ["list": try Self.value("list", in: preview)]
+            _ = try await teacher.post("\(other)/list/confirmation", seen)
+            #expect(try await stored().isEmpty)
+            _ = try await teacher.post("\(quiz)/list/confirmation", seen)
+            #expect(try await stored().map(\.rightWords) == ["4"])
+        }
+    }
+
+    @Test("a list that an earlier version left waiting is added") func earlierList() async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let quiz = try await make(teacher)
+            let list = try QuestionList.read(text: "Дважды два?\n= 4")
+            _ = try await school.database.execute(
+                """
+                insert into quiz_list (quiz_id, id, reading, brought_at, is_taken)
+                select id, gen_random_uuid(), \(JSON(list)), now(), false from quiz
+                """)
+            let preview = Self.whole(try await teacher.get("\(quiz)/list/preview"))
+            _ = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: preview)])
+            #expect(try await stored().map(\.rightWords) == ["4"])
+        }
+    }
+
+    @Test("pictures go with an upload that expires, unless its questions were added", arguments: [false, true])
+    func expiredPictures(isAdded: Bool) async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let address = try await make(teacher) + (isAdded ? "/list" : "/list/preview")
+            let xml = Data(QuestionFileTests.moodleXML.utf8)
+            _ = try await teacher.post(address, [:], file: "file", named: "quiz.xml", xml)
+            let attached = try #require(try await files())
+            #expect(attached > 0)
+            #expect(try await school.database.execute("delete from brought_list") == 1)
+            #expect(try await files() == (isAdded ? attached : 0))
+        }
+    }
+
     @Test("TS-03, TS-04: pairs, weights, a tolerance, a picture and a test's own steps, from the editor to the review") func kinds()
         async throws
     {

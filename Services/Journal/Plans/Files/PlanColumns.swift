@@ -1,8 +1,14 @@
 import Kernel
+import Tables
 
 /// What the columns of a plan hold, by their titles.
 struct PlanColumns: Sendable, Equatable {
-    enum Role: Sendable { case number, section, topic, hours, work, homework, minutes, control, practical, date }
+    enum Role: String, Sendable {
+        case number, section, topic, hours, work, homework, minutes, control, practical, date
+    }
+
+    /// By title, the name of the role that a school has given to a column; empty for one that is not needed.
+    typealias Chosen = [String: String]
 
     let titles: [String]
     /// Nil for a column that is not read.
@@ -18,8 +24,10 @@ struct PlanColumns: Sendable, Equatable {
 extension PlanColumns {
     /// Nil for a row that is no head.
     ///
-    /// - Parameter second: the head's second row. A title with nothing above it belongs to the title on its left.
-    init?(_ first: [String], _ second: [String] = []) {
+    /// - Parameters:
+    ///   - second: the head's second row. A title with nothing above it belongs to the title on its left.
+    ///   - chosen: outweighs what the titles say.
+    init?(_ first: [String], _ second: [String] = [], chosen: Chosen = [:]) {
         var titles: [String] = []
         var roles: [Role?] = []
         var above = ""
@@ -30,9 +38,44 @@ extension PlanColumns {
             titles.append("\(above) \(below)".oneLine)
             roles.append(Self.role(of: titles[index]) ?? (Self.role(of: above) == .date ? .date : nil))
         }
+        roles = Self.withoutRivals(roles, titles)
+        for (index, title) in titles.enumerated() {
+            guard let name = chosen[title] else { continue }
+            let role = Role(rawValue: name)
+            roles = roles.map { $0 == role ? nil : $0 }
+            roles[index] = role
+        }
+        guard let topic = roles.firstIndex(of: .topic) else { return nil }
+        let isPlain = ["тема", "темы", "тема урока", "темы уроков", "тема занятия", "topic"].contains(
+            titles[topic].foldedWords.joined(separator: " "))
+        guard isPlain || chosen[titles[topic]] != nil || roles.count(where: { $0 != nil }) > 1 else { return nil }
+        guard !first.contains(where: { Int($0) != nil }) else { return nil }
+        self.init(titles: titles, roles: roles)
+    }
+
+    /// What the question about a plan's columns offers.
+    static let kind = TableKind(
+        "lesson plan",
+        [
+            .init("number", "номер урока"), .init("section", "раздел"), .init("topic", "тема", isRequired: true),
+            .init("hours", "количество часов"), .init("work", "вид работы"), .init("homework", "домашнее задание"),
+            .init("minutes", "минут на домашнее задание"), .init("control", "контрольные работы"),
+            .init("practical", "практические работы"), .init("date", "дата"),
+        ])
+
+    /// Returns ``kind`` with the meanings that these titles have by themselves. A role has one column there.
+    static func kind(withTitles titles: [String]) -> TableKind {
+        let roles = withoutRivals(titles.map(role(of:)), titles)
+        let names = roles.indices.map { roles[..<$0].contains(roles[$0]) ? "" : roles[$0]?.rawValue ?? "" }
+        return kind.calling(Dictionary(zip(titles, names)) { first, _ in first })
+    }
+
+    /// Returns the roles with one column left for each, apart from numbers and dates.
+    private static func withoutRivals(_ roles: [Role?], _ titles: [String]) -> [Role?] {
+        var roles = roles
         // «Тема урока» beside «Раздел, тема»: the second is the section.
         let topics = roles.indices.filter { roles[$0] == .topic }
-        guard let topic = topics.max(by: { Self.rank(ofTopic: titles[$0]) < Self.rank(ofTopic: titles[$1]) }) else { return nil }
+        let topic = topics.max { rank(ofTopic: titles[$0]) < rank(ofTopic: titles[$1]) } ?? 0
         for other in topics where other != topic {
             roles[other] = other < topic && !roles.contains(.section) && Self.rank(ofTopic: titles[other]) > 0 ? .section : nil
         }
@@ -43,10 +86,7 @@ extension PlanColumns {
         for index in roles.indices where roles[index] != .number && roles[index] != .date && roles[..<index].contains(roles[index]) {
             roles[index] = nil
         }
-        let isPlain = ["тема", "темы", "тема урока", "темы уроков", "тема занятия", "topic"].contains(
-            titles[topic].foldedWords.joined(separator: " "))
-        guard isPlain || roles.count(where: { $0 != nil }) > 1, !first.contains(where: { Int($0) != nil }) else { return nil }
-        self.init(titles: titles, roles: roles)
+        return roles
     }
 
     static func role(of title: String) -> Role? {

@@ -6,26 +6,30 @@ import Tables
 struct PlanFile: Sendable {
     var lines: [PlanLine] = []
     var account = CellAccount()
+    /// The first head as one row and some rows below it, for the question about columns; empty without a head.
+    var beginning: [Sheet.Row] = []
+    var chosen: PlanColumns.Chosen = [:]
 
     private static let maximumRows = 3000
     /// Of a cell no more is looked at, in characters.
     private static let longestCell = 2000
 
     static let tooLong = FileRefused(Sentence("A plan may have %@ lessons. Bring one subject of one year.", "\(LessonPlan.longest)"))
-    private static let noHead = FileRefused(Sentence("No column is called «Тема». Bring the table with its head."))
+    static let noHead = FileRefused(Sentence("No column is called «Тема». Bring the table with its head."))
 
     /// Reads on a background thread.
     ///
     /// - Parameters:
     ///   - name: of the file; nil for a pasted text.
     ///   - grade: chooses among the sheets of a workbook.
-    static func read(_ content: Data, name: String?, grade: Int) async throws -> PlanFile {
-        try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade) }
+    static func read(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen) async throws -> PlanFile {
+        try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade, chosen: chosen) }
     }
 }
 
 extension PlanFile {
-    init(_ content: Data, name: String?, grade: Int) throws(FileRefused) {
+    init(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen = [:]) throws(FileRefused) {
+        self.chosen = chosen
         if let name, [".doc", ".docx", ".odt", ".rtf"].contains(where: name.lowercased().hasSuffix) {
             throw FileRefused(Sentence("This is a text document: open it, copy its table and paste it into the field above."))
         }
@@ -49,7 +53,8 @@ extension PlanFile {
             let word = separator == "\t" ? WordRows(lines) : nil
             let sheet = Sheet(name: "", rows: word?.rows ?? lines, damage: grid.damage.map { ($0.row - 1, $0.why) })
             if word != nil { bare = sheet }
-            guard let known = PlanTable.head(of: sheet)?.roles.count(where: { $0 != nil }), known > best?.known ?? 0 else { continue }
+            let known = PlanTable.head(of: sheet, chosen: chosen)?.roles.count { $0 != nil }
+            guard let known, known > best?.known ?? 0 else { continue }
             best = (sheet, known, word?.account ?? CellAccount())
         }
         if let best {
@@ -65,16 +70,16 @@ extension PlanFile {
 
     /// Sheets that are called after quarters are one plan. Of others the grade's is read, else the first.
     private mutating func read(_ sheets: [Sheet], grade: Int) throws(FileRefused) {
-        let plans = sheets.indices.filter { PlanTable.head(of: sheets[$0]) != nil }
+        let plans = sheets.indices.filter { PlanTable.head(of: sheets[$0], chosen: chosen) != nil }
         guard let first = plans.first else { throw Self.noHead }
         let ofPeriods = plans.filter { PlanWords.namesPeriod(sheets[$0].name) }
         let ofGrade = plans.first { index in
             let name = sheets[index].name
             return !name.folded.hasPrefix("лист") && !name.folded.hasPrefix("sheet") && name.split { !$0.isNumber }.contains("\(grade)")
         }
-        let chosen = ofPeriods.count > 1 ? ofPeriods : [ofGrade ?? first]
+        let taken = ofPeriods.count > 1 ? ofPeriods : [ofGrade ?? first]
         for (index, sheet) in sheets.enumerated() {
-            if chosen.contains(index) {
+            if taken.contains(index) {
                 try read(sheet, name: sheets.count > 1 ? sheet.name : "", columns: nil)
             } else {
                 account.skip(sheet, why: Sentence("Another sheet is read as the plan."))

@@ -27,15 +27,18 @@ struct PlanTable {
 
     init(name: String, into file: PlanFile) { (self.name, self.file) = (name, file) }
 
-    static func head(of sheet: Sheet) -> PlanColumns? {
+    static func head(of sheet: Sheet, chosen: PlanColumns.Chosen) -> PlanColumns? {
         let rows = (try? PlanFile.bounded(sheet.rows.prefix(headWithin + 1))) ?? []
-        return rows.indices.lazy.compactMap { head(at: $0, of: rows)?.columns }.first
+        return rows.indices.lazy.compactMap { head(at: $0, of: rows, chosen)?.columns }.first
     }
 
-    private static func head(at index: Int, of rows: [Sheet.Row]) -> (columns: PlanColumns, height: Int)? {
-        guard rows[index].cells.contains(where: { PlanColumns.role(of: $0) == .topic }) else { return nil }
+    private static func head(
+        at index: Int, of rows: [Sheet.Row], _ chosen: PlanColumns.Chosen
+    ) -> (columns: PlanColumns, height: Int)? {
+        let namesTopic = { (cell: String) in PlanColumns.role(of: cell) == .topic || chosen[cell.oneLine] == "topic" }
+        guard rows[index].cells.contains(where: namesTopic) else { return nil }
         let below = rows.dropFirst(index + 1).first.flatMap { PlanColumns.isSecondRow($0.cells) ? $0.cells : nil }
-        return PlanColumns(rows[index].cells, below ?? []).map { ($0, below == nil ? 1 : 2) }
+        return PlanColumns(rows[index].cells, below ?? [], chosen: chosen).map { ($0, below == nil ? 1 : 2) }
     }
 
     /// - Parameters:
@@ -47,13 +50,19 @@ struct PlanTable {
         while index < rows.count {
             let row = rows[index]
             let isLesson = hasHead && (columns.roles.count == 1 || numbers(of: row) != nil)
-            if !isLesson, let head = Self.head(at: index, of: rows), !hasHead || head.columns.roles.count(where: { $0 != nil }) > 1 {
+            if !isLesson, let head = Self.head(at: index, of: rows, file.chosen),
+                !hasHead || head.columns.roles.count(where: { $0 != nil }) > 1
+            {
                 if hasHead, head.columns != columns {
                     file.account.guess(Sentence("Another table begins in row %@. Its lessons follow those above it.", place(row)))
                     nameUnread()
                 }
                 (columns, hasHead) = (head.columns, true)
                 index += head.height
+                if file.beginning.isEmpty {
+                    let below = rows[index...].prefix(20).filter { $0.cells.count { !$0.isEmpty } > 1 }
+                    file.beginning = [Sheet.Row(number: 0, cells: columns.titles)] + below
+                }
                 continue
             }
             if hasHead {

@@ -102,6 +102,10 @@ struct PlannedBook: Sendable {
         Routes.address("/journal/groups/{group}/plan/preview", book.id, query: ["subject": book.subject, "plan": plan])
     }
 
+    func columnsAddress(_ upload: UUID) -> String {
+        Routes.address("/journal/groups/{group}/plan/new/{list}/columns", book.id, upload, query: query)
+    }
+
     var importAddress: String { Routes.address("/journal/groups/{group}/plan/new", book.id, query: query) }
 
     /// The gradebooks that follow a plan.
@@ -116,13 +120,13 @@ struct PlannedBook: Sendable {
     }
 
     /// Where a gradebook of the parallel would stand in a plan.
-    func start(of book: PlanYear.Book, in plan: LessonPlan, _ lines: [PlanLine], today: Day, in tx: borrowing Transaction) throws
+    func start(of book: PlanYear.Book, in plan: UUID, _ lines: [PlanLine], today: Day, in tx: borrowing Transaction) throws
         -> PlanStart
     {
         let lessons = year.lessons(of: book)
         let written = try WrittenLesson.held(
             book.classID, group: book.groupID, subject: book.subject, from: lessons.first?.day ?? today, to: today, in: tx)
         let topics = written.compactMap { lesson in lesson.topic.map { (PlanLesson(day: lesson.day, number: lesson.number), $0) } }
-        return PlanStart(plan.id, lines, lessons, topics: Dictionary(topics, uniquingKeysWith: { $1 }), today: today)
+        return PlanStart(plan, lines, lessons, topics: Dictionary(topics, uniquingKeysWith: { $1 }), today: today)
     }
 }

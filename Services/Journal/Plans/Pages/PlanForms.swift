@@ -4,7 +4,6 @@ import HTTPTypes
 import Kernel
 import Lists
 import Postgres
-import Tables
 import Web
 
 /// What teachers do about plans. None of it changes a lesson, and only a correction by its author or a head reaches a colleague.
@@ -13,46 +12,25 @@ struct PlanForms {
 
     private static let replaced = Problem(.conflict, "This gradebook has another plan by now: open it again")
 
-    /// Reads a plan and shows it. Nothing follows it yet.
-    func upload(_ visit: Visit) async throws -> Answer {
-        let inputs = PlanInputs.upload
-        let reader = try await visit.formReader()
-        let first = try await database.read { try PlannedBook(visit, in: $0) }
-        guard first.entry.mayChange else { throw PlannedBook.notHis }
-        let (text, sent) = try reader.read(inputs.text, inputs.file)
-        let file = sent.flatMap { $0.content.isEmpty && $0.name.isEmpty ? nil : $0 }
-        guard (text == nil) != (file == nil) else {
-            throw FieldErrors(
-                inputs.text, text == nil ? visit.tr("Paste a table or choose a file.") : visit.tr("Bring either the text or the file."))
-        }
-        let read: PlanFile
-        do {
-            // Tabs at the ends of the text are empty cells.
-            read = try await PlanFile.read(
-                file?.content ?? Data((reader.sentText(of: inputs.text) ?? "").utf8), name: file?.name, grade: first.scope.grade)
-        } catch let refused as FileRefused {
-            throw FieldErrors([file == nil ? inputs.text.name : inputs.file.name: visit.tr(refused.sentence)])
-        }
-        return try await database.transaction { tx in
-            let plan = try Self.plan(for: first.scope, count: read.lines.count, account: read.account, visit, in: tx)
-            try plan.save(read.lines, in: tx)
-            return .seeOther(first.previewAddress(plan.id))
-        }
-    }
-
     /// The gradebook, and the others that are ticked, follow the plan from where each of them stands.
     func take(_ visit: Visit) async throws -> Answer {
         let inputs = PlanInputs.taking
         let (id, line, others) = try await visit.formReader().read(inputs.plan, inputs.line, inputs.others)
+        let waiting = try await PlanImporter(database: database).waiting(id, visit)
         return try await database.transaction { tx in
             let planned = try PlannedBook(visit, isChanging: true, in: tx)
+            // The plan has its upload's identifier, so the same form sent twice stores it once.
+            if let (upload, file) = waiting, try LessonPlan.find(id, in: tx) == nil {
+                try Self.plan(id, for: planned.scope, count: file.lines.count, visit, in: tx).save(file.lines, in: tx)
+                try upload.delete(in: tx)
+            }
             guard let plan = try planned.plan(id, visit, in: tx) else { throw Problem.notFound }
             guard line ?? 1 <= plan.count else { throw FieldErrors(inputs.line, visit.tr("Choose one.")) }
             let lines = try PlanLine.of(plan.id, in: tx)
             for entry in planned.parallel where entry.book == planned.book || entry.mayChange && others.contains(entry.book.id) {
                 // Taken again at the same line, a plan keeps what was joined and placed in it.
                 let known = planned.year.course(of: entry.book).flatMap { $0.use.plan == plan.id ? $0 : nil }
-                let start = try planned.start(of: entry.book, in: plan, lines, today: visit.today, in: tx)
+                let start = try planned.start(of: entry.book, in: plan.id, lines, today: visit.today, in: tx)
                 let chosen = entry.book == planned.book ? line : nil
                 if let known, chosen == nil || start.nextLesson.flatMap(known.lines)?.lowerBound == chosen { continue }
                 let course = start.course(with: chosen)
@@ -118,7 +96,7 @@ struct PlanForms {
                 return done
             }
             lines[number - 1] = line
-            let copy = try Self.plan(for: planned.scope, count: lines.count, account: nil, visit, in: tx)
+            let copy = try Self.plan(.v7(at: visit.now), for: planned.scope, count: lines.count, visit, in: tx)
             try copy.save(lines, in: tx)
             for entry in planned.followers(of: plan.id) where entry.isOwn || entry.book == planned.book {
                 guard let use = planned.year.use(of: entry.book) else { continue }
@@ -155,11 +133,11 @@ struct PlanForms {
     }
 
     private static func plan(
-        for scope: LessonPlan.Scope, count: Int, account: CellAccount?, _ visit: Visit, in tx: borrowing Transaction
+        _ id: UUID, for scope: LessonPlan.Scope, count: Int, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> LessonPlan {
         let author = visit.viewer.personID
         return LessonPlan(
-            id: .v7(at: visit.now), scope: scope, count: count, author: author,
-            authorName: try Directory.person(author, in: tx)?.name.initials ?? visit.viewer.name, madeAt: visit.now, account: account)
+            id: id, scope: scope, count: count, author: author,
+            authorName: try Directory.person(author, in: tx)?.name.initials ?? visit.viewer.name, madeAt: visit.now, account: nil)
     }
 }

@@ -28,6 +28,8 @@ struct PlanPreviewPage: Page {
     /// That the gradebook has a plan, which this one replaces.
     let replacing: String?
     let another: String
+    /// Where the columns of its file are chosen; nil for a stored plan, and for a list of topics without a head.
+    let columns: String?
     let account: AccountView?
     let lines: PlanRows
 }
@@ -36,25 +38,28 @@ extension PlanPreviewPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let inputs = PlanInputs.taking
         let form = try await FormRenderer(for: visit, errors: errors)
+        guard let id = visit.query(PlanInputs.plan) else { throw Problem.notFound }
+        let file = try await PlanImporter(database: database).waiting(id, visit)?.file
         let (planned, stored, read, start) = try await database.read { tx in
             let planned = try PlannedBook(visit, in: tx)
-            guard planned.entry.mayChange else { throw PlannedBook.notHis }
-            guard let plan = try planned.plan(visit.query(PlanInputs.plan), visit, in: tx) else { throw Problem.notFound }
-            let lines = try PlanLine.of(plan.id, in: tx)
-            return (planned, plan, lines, try planned.start(of: planned.book, in: plan, lines, today: visit.today, in: tx))
+            let stored = try planned.plan(id, visit, in: tx)
+            guard file != nil || stored != nil else { throw Problem.notFound }
+            let lines = try file?.lines ?? PlanLine.of(id, in: tx)
+            let start = try planned.start(of: planned.book, in: id, lines, today: visit.today, in: tx)
+            return (planned, stored, lines, start)
         }
         let course = start.course()
         let year = planned.year
         title = visit.tr("Preview of the plan")
         heading = planned.title
-        summary = visit.tr("Lessons in the plan: %@. In the timetable of the year: %@.", stored.count, course.lessons.count)
-        address = planned.previewAddress(stored.id)
-        plan = stored.id
+        summary = visit.tr("Lessons in the plan: %@. In the timetable of the year: %@.", read.count, course.lessons.count)
+        address = planned.previewAddress(id)
+        plan = id
         (shortage, note) = PlanPage.fit(of: course, in: planned.book, year, visit)
         self.start = start.nextLesson.flatMap { lesson in
             guard start.next > 0 else { return nil }
             let hint = start.match.map { visit.tr("Found by the topic «%@» in the gradebook.", String($0.topic.prefix(80))) }
-            let isOver = start.line > stored.count
+            let isOver = start.line > read.count
             return form.field(
                 inputs.line, isOver ? nil : start.line,
                 among: read.enumerated().map { (value: $0 + 1, title: "\($0 + 1). \($1.topic.prefix(70))") },
@@ -62,7 +67,7 @@ extension PlanPreviewPage {
                 label: visit.tr("Topic of the next lesson, on %@", visit.format.date(lesson.day)),
                 hint: hint ?? visit.tr("Counted by the lessons that have been: %@. Choose another if you are ahead or behind.", start.next))
         }
-        boxes = planned.parallel.filter { $0.mayChange && $0.book != planned.book && year.use(of: $0.book)?.plan != stored.id }.map {
+        boxes = planned.parallel.filter { $0.mayChange && $0.book != planned.book && year.use(of: $0.book)?.plan != id }.map {
             other in
             let known = year.use(of: other.book)?.plan
             return Box(
@@ -70,10 +75,11 @@ extension PlanPreviewPage {
                 isChosen: form.reader?[inputs.others]?.contains(other.book.id) ?? (other.isOwn && known == nil))
         }
         replacing = year.use(of: planned.book).flatMap {
-            $0.plan == stored.id ? nil : visit.tr("It takes the place of this gradebook's plan. What is written in lessons stays.")
+            $0.plan == id ? nil : visit.tr("It takes the place of this gradebook's plan. What is written in lessons stays.")
         }
         another = planned.importAddress
-        account = stored.account.map { AccountView($0, visit) }
+        columns = file?.beginning.isEmpty == false ? planned.columnsAddress(id) : nil
+        account = (file?.account ?? stored?.account).map { AccountView($0, visit) }
         lines = PlanRows(read, course, held: [], current: 0, visit) { _ in nil }
     }
 }

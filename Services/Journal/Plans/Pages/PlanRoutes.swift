@@ -5,6 +5,8 @@ import Web
 
 /// The addresses of lesson plans. A whole class is a group too, so `{group}` names either.
 enum PlanRoutes {
+    static let upload = "/journal/groups/{group}/plan/new"
+
     static func add(to book: inout RouteBook, _ database: Database) {
         let forms = PlanForms(database: database)
         let group = RouteSubject.group(parameter: "group")
@@ -18,22 +20,17 @@ enum PlanRoutes {
         book.file("/journal/groups/{group}/plan.xlsx", .enterLessons, about: group, holding: .noNames, inputs: subject) {
             try await PlanPage.sheet($0, database)
         }
-        book.page("/journal/groups/{group}/plan/new", .enterLessons, about: group, inputs: subject) {
-            try await ImportPlanPage(for: $0, database)
-        }
-        book.form(
-            "/journal/groups/{group}/plan/new", .enterLessons, about: group, most: ImportEndpoint.maximumBytes,
-            inputs: PlanInputs.upload.and(subject),
-            again: { try await ImportPlanPage(for: $0, database, errors: $1) }
-        ) { try await forms.upload($0) }
-        book.markHeavy(from: "/journal/groups/{group}/plan/new")
-        book.page("/journal/groups/{group}/plan/preview", .enterLessons, about: group, inputs: subject.and(PlanInputs.plan)) {
+        book.page(upload, .enterLessons, about: group, inputs: subject) { try await ImportPlanPage(for: $0, database) }
+        PlanImporter(database: database).addUploadRoutes(to: &book)
+        let preview = "/journal/groups/{group}/plan/preview"
+        book.report(preview, .enterLessons, about: group, inputs: subject.and(PlanInputs.plan)) {
             try await PlanPreviewPage(for: $0, database)
         }
         book.form(
-            "/journal/groups/{group}/plan/preview", .enterLessons, about: group, inputs: PlanInputs.taking.and(subject),
+            preview, .enterLessons, about: group, inputs: PlanInputs.taking.and(subject),
             again: { try await PlanPreviewPage(for: $0, database, errors: $1) }
         ) { try await forms.take($0) }
+        book.markHeavy(from: preview)
         book.page("/journal/groups/{group}/plan/line", .enterLessons, about: group, inputs: subject.and(PlanInputs.line)) {
             try await PlanLinePage(for: $0, database)
         }

@@ -1,74 +1,50 @@
-import Files
 import Foundation
 import Kernel
+import Lists
 import Postgres
-import Web
 
-/// The latest list that was brought for a test: waiting in its preview, or taken. Its pictures hang on its questions from the start.
+/// The latest list that was uploaded for a test: waiting in its preview, or taken.
 struct ImportedQuestions: Sendable {
-    /// What a teacher has pasted and chosen.
-    struct Source: Sendable {
-        let text: String
-        let file: FormFile?
+    /// What is stored beside the file, as its `about`. The trigger `waiting_questions_deleted` reads it too.
+    struct Reading: Codable, Sendable {
+        let pasted: String
+        let list: QuestionList
     }
 
     let id: UUID
-    let list: QuestionList
+    let reading: Reading
     let isTaken: Bool
 
-    /// How long a preview waits at least, in seconds. Older ones go when their teacher brings any list.
-    private static let waits: TimeInterval = 86_400
+    var list: QuestionList { reading.list }
+
+    /// Returns the name under which a test's uploads are stored.
+    static func door(of quiz: UUID) -> String { "quiz \(quiz.text)" }
 
     static func latest(of quiz: UUID, in transaction: borrowing Transaction) throws -> ImportedQuestions? {
-        try transaction.records("select id, reading, is_taken from quiz_list where quiz_id = \(quiz)") { row in
-            try ImportedQuestions(id: row["id"], list: row["reading", as: JSON<QuestionList>.self].value, isTaken: row["is_taken"])
-        }.first
-    }
-
-    /// What a list in doubt was read from.
-    static func source(of quiz: UUID, in transaction: borrowing Transaction) throws -> Source? {
-        try transaction.first(
-            "select pasted, file_name, content from quiz_list where quiz_id = \(quiz) and content is not null",
-            as: String.self, String.self, Data.self
-        ).map { Source(text: $0, file: FormFile(name: $1, content: $2)) }
-    }
-
-    /// The test of the path, locked, so that its lists are brought and taken one after the other.
-    static func lockQuiz(_ visit: Visit, in transaction: borrowing Transaction) throws -> Quiz {
-        let quiz = try Quiz.named(visit, in: transaction)
-        try transaction.execute("select id from quiz where id = \(quiz.id) for no key update")
-        return quiz
-    }
-
-    /// Stores it in place of the test's list before it.
-    func keep(for quiz: Quiz, from source: Source, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let abandoned = try tx.rows(
+        try transaction.record(
             """
-            with gone as (
-                delete from quiz_list where quiz_id = any(array(select id from quiz where made_by = \(quiz.teacher)))
-                    and (quiz_id = \(quiz.id) or brought_at < \(visit.now - Self.waits))
-                returning reading, is_taken)
-            select (question ->> 'id')::uuid as question_id from gone, jsonb_array_elements(reading -> 'questions') as question
-            where not is_taken
-            """, as: UUID.self)
-        try AttachedFile.delete(on: abandoned, in: tx)
-        let file = list.rivals.isEmpty ? nil : source.file
-        try tx.execute(
+            select id, about::jsonb as reading, taken_at is not null as is_taken from brought_list
+            where door = \(door(of: quiz)) order by brought_at desc, id desc limit 1
             """
-            insert into quiz_list (quiz_id, id, reading, pasted, file_name, content, brought_at, is_taken)
-            values (\(quiz.id), \(id), \(JSON(list)), \(file.map { _ in source.text }), \(file?.name), \(file?.content), \(visit.now), false)
-            """)
-        let known = Set(try QuizQuestion.all(Array(list.pictures.keys), in: tx).map(\.id))
-        for (question, pictures) in list.pictures where !known.contains(question) {
-            let files = pictures.enumerated().map { FormFile(name: "\($0 + 1).\(PictureType(of: $1)?.rawValue ?? "")", content: $1) }
-            try AttachedFile.keep(files, from: QuestionListForms.inputs.file.name, on: question, for: visit, in: tx)
+        ) { row in
+            try Self(id: row["id"], reading: row["reading", as: JSON<Reading>.self].value, isTaken: row["is_taken"])
         }
     }
 
-    /// Adds its questions to the test.
-    func take(into quiz: UUID, in transaction: borrowing Transaction) throws {
-        try QuizQuestion.append(list.questions, to: quiz, in: transaction)
-        try transaction.execute(
-            "update quiz_list set is_taken = true, pasted = null, file_name = null, content = null where quiz_id = \(quiz)")
+    /// Returns the statement that moves a teacher's lists out of `quiz_list`, where versions before 0.4.0 put them.
+    static func adoption(of teacher: UUID, _ school: UUID, now: Date) -> SQL {
+        """
+        with earlier as (
+            delete from quiz_list where quiz_id = any(array(select id from quiz where made_by = \(teacher)))
+            returning *)
+        insert into brought_list
+            (id, door, school_id, brought_by, brought_at, file_name, content, about, taken_at, outcome, kept_until)
+        select id, 'quiz ' || quiz_id::text, \(school), \(teacher), brought_at, coalesce(file_name, ''),
+            coalesce(content, ''::bytea), jsonb_build_object('pasted', coalesce(pasted, ''), 'list', reading)::text,
+            case when is_taken then brought_at end,
+            case when is_taken then to_jsonb(jsonb_array_length(reading -> 'questions')) end,
+            \(now + ImportEndpoint.usualLife)
+        from earlier
+        """
     }
 }

@@ -82,13 +82,13 @@ extension QuestionList {
 
     /// Reads a file on a background thread; one that is no table is read as text.
     ///
-    /// - Parameter unneeded: the titles of columns that are not to be read.
-    static func read(_ content: Data, name: String, without unneeded: [String] = []) async throws -> QuestionList {
+    /// - Parameter chosen: by title, the key of what stands in a column; empty for one that is not needed.
+    static func read(_ content: Data, name: String, chosen: [String: String] = [:]) async throws -> QuestionList {
         try await BackgroundThread.run {
             guard content.count <= TableLimits.bytes else { throw TableLimits.tooLarge }
             if MoodleXML.isOne(content) { return try MoodleXML.read(content) }
             let file = try TableFile(content, name: name)
-            if var list = try QuestionTable.read(file, without: unneeded) {
+            if var list = try QuestionTable.read(file, chosen: chosen) {
                 if ["xl/media/", "Pictures/"].contains(where: { file.form != .text && content.range(of: Data($0.utf8)) != nil }) {
                     list.cells.guess(Sentence("The pictures of a workbook are not read: add them to their questions afterwards."))
                 }

@@ -14,11 +14,13 @@ struct QuestionListForms {
     static let inputs = QuestionListInputs()
     static let previewInputs = QuestionPreviewInputs()
 
+    private var importer: QuestionImporter { QuestionImporter(database: database) }
+
     /// Adds every question that can be read; the test's page then names the rest.
     func addAtOnce(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let source = try Self.source(reader)
-        var list = try await Self.read(source, visit)
+        let (text, file) = try await importer.sent(visit)
+        var list = try await Self.besideFile(visit) { try await importer.read(text, file, visit) }
         guard !list.questions.isEmpty else {
             let names = list.refused.prefix(5).map { "«\($0.beginning)» (\(visit.tr($0.place)): \(visit.tr($0.why)))" }.joined(
                 separator: ", ")
@@ -36,50 +38,48 @@ struct QuestionListForms {
                 list.pictures[id] = list.pictures.removeValue(forKey: question.id)
             }
         }
-        let imported = ImportedQuestions(id: .v7(at: visit.now), list: list, isTaken: false)
-        return try await database.transaction { tx in
-            let quiz = try ImportedQuestions.lockQuiz(visit, in: tx)
-            try imported.keep(for: quiz, from: source, visit, in: tx)
-            try imported.take(into: quiz.id, in: tx)
-            let hasRemarks = !imported.list.refused.isEmpty || !imported.list.account.isEmpty
-            return .seeOther(
-                Routes.address("/journal/quizzes/{quiz}", quiz.id, query: ["saved": 1, "list": hasRemarks ? imported.id.text : nil]))
+        let received = try importer.received(list, text, file, visit)
+        let owner = try await importer.owner(visit)
+        let id = try await database.transaction { [list] tx in
+            let id = try importer.store(received, for: owner, visit, in: tx)
+            try importer.load(list, of: id, owner, visit, in: tx)
+            return id
         }
+        let named = list.refused.isEmpty && list.account.isEmpty ? nil : id.text
+        let quiz = try visit.uuid("quiz")
+        return .seeOther(Routes.address("/journal/quizzes/{quiz}", quiz, query: ["saved": 1, "list": named]))
     }
 
-    func preview(_ visit: Visit) async throws -> Answer {
-        let source = try Self.source(try await visit.formReader())
-        let list = try await Self.read(source, visit)
-        guard list != QuestionList() else { throw FieldErrors(Self.inputs.text, visit.tr("There is no question in it.")) }
-        return try await show(list, from: source, visit)
-    }
-
-    /// Reads the file again without the columns that the teacher has not chosen.
-    func chooseColumns(_ visit: Visit) async throws -> Answer {
+    /// Reads the file again without the rival columns that the teacher has not chosen. The school remembers nothing.
+    func chooseAmongRivals(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let (quiz, imported, source) = try await database.read { tx in
+        let owner = try await importer.owner(visit)
+        let (quiz, imported, upload) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
-            return (quiz, try ImportedQuestions.latest(of: quiz.id, in: tx), try ImportedQuestions.source(of: quiz.id, in: tx))
+            let imported = try ImportedQuestions.latest(of: quiz.id, in: tx)
+            return (quiz, imported, try imported.flatMap { try importer.find($0.id, of: owner, in: tx) })
         }
-        guard let imported, imported.id == reader[Self.previewInputs.list], let source else { return Self.toPreview(quiz) }
+        guard let imported, let upload, imported.id == reader[Self.previewInputs.list], !imported.isTaken,
+            !imported.list.rivals.isEmpty
+        else { return .seeOther(quiz.previewAddress) }
         let unneeded = imported.list.rivals.enumerated().flatMap { place, titles in
             let chosen = titles.first { $0.oneLine == reader[Self.previewInputs.column.row(place)] } ?? titles.first
             return titles.filter { $0 != chosen }
         }
-        var list = try await Self.read(source, without: unneeded, visit)
-        list.rivals = []
-        return try await show(list, from: source, visit)
+        try await Self.besideFile(visit) { try await importer.readAnew(upload, without: unneeded, visit) }
+        return .seeOther(quiz.previewAddress)
     }
 
     /// Adds what the preview showed, once. If another list was brought since, that one is shown.
     func confirm(_ visit: Visit) async throws -> Answer {
         let seen = try await visit.formReader()[Self.previewInputs.list]
+        let owner = try await importer.owner(visit)
         return try await database.transaction { tx in
-            let quiz = try ImportedQuestions.lockQuiz(visit, in: tx)
+            let quiz = try Quiz.locked(visit, in: tx)
             guard let imported = try ImportedQuestions.latest(of: quiz.id, in: tx), imported.id == seen, imported.list.rivals.isEmpty else {
-                return Self.toPreview(quiz)
+                return .seeOther(quiz.previewAddress)
             }
-            try imported.take(into: quiz.id, in: tx)
+            try importer.load(imported.list, of: imported.id, owner, visit, in: tx)
             return .seeOther(Routes.address("/journal/quizzes/{quiz}", quiz.id, query: ["saved": 1]))
         }
     }
@@ -99,37 +99,10 @@ struct QuestionListForms {
 
     private static let tooHeavy = Problem(.conflict, "The pictures of this test are too large for one file: replace them by smaller ones")
 
-    private static func toPreview(_ quiz: Quiz) -> Answer { .seeOther(Routes.address("/journal/quizzes/{quiz}/list/preview", quiz.id)) }
-
-    private func show(_ list: QuestionList, from source: ImportedQuestions.Source, _ visit: Visit) async throws -> Answer {
-        try await database.transaction { tx in
-            let quiz = try ImportedQuestions.lockQuiz(visit, in: tx)
-            try ImportedQuestions(id: .v7(at: visit.now), list: list, isTaken: false).keep(for: quiz, from: source, visit, in: tx)
-            return Self.toPreview(quiz)
-        }
-    }
-
-    private static func source(_ reader: FormReader) throws -> ImportedQuestions.Source {
-        let (text, file) = try reader.read(inputs.text, inputs.file)
-        return ImportedQuestions.Source(text: text, file: file?.content.isEmpty == false ? file : nil)
-    }
-
-    /// What was pasted, and then the file if there is one.
-    private static func read(_ source: ImportedQuestions.Source, without unneeded: [String] = [], _ visit: Visit) async throws
-        -> QuestionList
-    {
-        var list: QuestionList
-        do {
-            list = try await BackgroundThread.run { try QuestionList.read(text: source.text) }
-        } catch let refused as FileRefused {
-            throw FieldErrors(inputs.text, visit.tr(refused.sentence))
-        }
-        guard let file = source.file else { return list }
-        do {
-            list.append(try await QuestionList.read(file.content, name: file.name, without: unneeded))
-        } catch let refused as FileRefused {
+    /// Runs a step, and shows a refusal of the file beside its field.
+    private static func besideFile<Value>(_ visit: Visit, _ step: () async throws -> Value) async throws -> Value {
+        do { return try await step() } catch let refused as FileRefused {
             throw FieldErrors(inputs.file, visit.tr(refused.sentence))
         }
-        return list
     }
 }

@@ -38,16 +38,21 @@ struct QuestionPreviewPage: Page {
     /// Which column is to be read, for each field that several could fill.
     let doubts: [Field]
     let columns: String
+    /// Where the meaning of every column is chosen; nil unless the list has a file with columns.
+    let otherColumns: String?
     let report: QuestionListReport?
     let questions: [Question]
 }
 
 extension QuestionPreviewPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (quiz, imported, files) = try await database.read { tx in
+        let importer = QuestionImporter(database: database)
+        let owner = try await importer.owner(visit)
+        let (quiz, imported, upload, files) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let imported = try ImportedQuestions.latest(of: quiz.id, in: tx).flatMap { $0.isTaken ? nil : $0 }
-            return (quiz, imported, try AttachedFile.on(imported?.list.questions.map(\.id) ?? [], in: tx))
+            let upload = try imported.flatMap { try importer.find($0.id, of: owner, in: tx) }
+            return (quiz, imported, upload, try AttachedFile.on(imported?.list.questions.map(\.id) ?? [], in: tx))
         }
         let read = imported?.list ?? QuestionList()
         title = visit.tr("Preview of the questions")
@@ -68,6 +73,8 @@ extension QuestionPreviewPage {
                 label: visit.tr("These columns could mean the same. Which one is to be read?"))
         }
         columns = Routes.address("/journal/quizzes/{quiz}/list/columns", quiz.id)
+        let isTable = [".csv", ".xlsx", ".xls", ".ods"].contains { upload?.fileName.lowercased().hasSuffix($0) == true }
+        otherColumns = isTable ? upload.map { quiz.columnsAddress($0.id) } : nil
         report = imported.map { QuestionListReport($0.list, visit) }
         questions = read.questions.enumerated().map { place, question in
             Question(

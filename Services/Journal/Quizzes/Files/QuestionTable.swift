@@ -55,18 +55,25 @@ struct QuestionTable {
     private let series: [Series]
     private var list = QuestionList()
 
+    /// Returns the kind of a table with these titles: the usual columns, and its own for options and answers.
+    static func kind(withTitles titles: [String] = []) -> TableKind {
+        let series = titles.compactMap { Series($0) }
+        return TableKind("questions", fixed + series.map { .init($0.key, $0.title) }, takesEverySheet: true)
+    }
+
+    /// - Parameter chosen: by title, the key of what stands in a column; empty for one that is not needed.
     /// - Returns: nil for a text that is no table.
-    static func read(_ file: TableFile, without unneeded: [String]) throws(FileRefused) -> QuestionList? {
+    static func read(_ file: TableFile, chosen: [String: String]) throws(FileRefused) -> QuestionList? {
         func table(_ series: [Series]) throws(FileRefused) -> Table {
-            let kind = TableKind("questions", fixed + series.map { .init($0.key, $0.title) }, takesEverySheet: true)
-            return try Table(file, as: [kind.calling(Dictionary(unneeded.map { ($0, "") }, uniquingKeysWith: { $1 }))])
+            try Table(file, as: [kind(withTitles: series.map(\.title)).calling(chosen)])
         }
         let first: Table
         do { first = try table([]) } catch {
             if file.plainText == nil || error.isTooLarge { throw error }
             return nil
         }
-        let series = first.header.filter { !unneeded.contains($0) }.compactMap { Series($0) }
+        let series = first.header.compactMap { Series($0) }
+            .filter { chosen[$0.title] == nil || chosen.values.contains($0.key) }
         var reader = QuestionTable(table: series.isEmpty ? first : try table(series), series: series)
         let bytes = reader.table.rows.reduce(0) { $0 + $1.cells.reduce(0) { $0 + $1.utf8.count } }
         guard bytes <= QuestionList.maximumTextBytes, reader.table.rows.count <= QuestionList.maximumLines else {
