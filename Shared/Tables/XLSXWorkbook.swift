@@ -168,7 +168,8 @@ enum XLSXWorkbook {
         private var value: [UInt8] = []
         private var isValue = false
         private var isSpoken = false
-        private var (hasFormula, hasValue) = (false, false)
+        private var hasFormula = false
+        private var hasValue = false
 
         init(_ builder: SheetBuilder, texts: [String], formats: [WrittenNumber.Format], startsIn1904: Bool) {
             self.builder = builder

@@ -21,9 +21,17 @@ enum XMLWorkbook {
         var isInSheet = false
         private var builder: SheetBuilder
         private var formats: [String: WrittenNumber.Format] = [:]
-        private var (name, style, type) = ("", "", "")
-        private var (isHidden, isData, isComment, hasFormula) = (false, false, false, false)
-        private var (columns, place, across, rowTimes) = (0, 0, 0, 1)
+        private var name = ""
+        private var style = ""
+        private var type = ""
+        private var isHidden = false
+        private var isData = false
+        private var isComment = false
+        private var hasFormula = false
+        private var columns = 0
+        private var place = 0
+        private var across = 0
+        private var rowTimes = 1
         private var text: [UInt8] = []
 
         init(_ budget: TableBudget) { builder = SheetBuilder(budget) }

@@ -28,7 +28,9 @@ struct Connection: Encodable, Sendable, Equatable {
 
     /// `mosquitto_pub` and `amqp-publish`, with all that they need.
     static func commands(for device: Device, password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace) -> [String] {
-        let (mqtt, amqp, secret) = (addresses.mqtt, addresses.amqp, password ?? #""$PASSWORD""#)
+        let mqtt = addresses.mqtt
+        let amqp = addresses.amqp
+        let secret = password ?? #""$PASSWORD""#
         let width = device.settings.cards.bits ?? 40
         let card = device.settings.cards.write(CardNumber(value: .max, mask: ~(UInt64.max << max(40, width)))) ?? "FFFFFF"
         let body = #"'{"at":"'$(date -Iseconds)'","card":"\#(card)","direction":"in"}'"#

@@ -60,7 +60,9 @@ struct ExportedTables {
             """
         ) { row -> [String] in
             func text(_ column: String?) -> String { column ?? "" }
-            let (copy, ended, year) = try (row["id", as: UUID?.self], row["ended_on", as: Day?.self], row["year", as: Int?.self])
+            let copy = try row["id", as: UUID?.self]
+            let ended = try row["ended_on", as: Day?.self]
+            let year = try row["year", as: Int?.self]
             let grades = try Grades(row["from_grade", as: Int?.self] ?? 0, row["to_grade", as: Int?.self] ?? 0)
             let kind = try BookFacts.Kind(rawValue: row["kind"]) ?? .other
             return try [
@@ -123,7 +125,8 @@ struct ExportedTables {
                 where p.school_id = \(school.id) and p.day between \(first) and \(last) order by p.occurred_at, p.id
                 """
             ) { row -> [String] in
-                let (day, person) = try (row["day", as: Day.self], row["person_id", as: UUID.self])
+                let day = try row["day", as: Day.self]
+                let person = try row["person_id", as: UUID.self]
                 let home: String? = byPupil[person]?.first { $0.includes(day) }.flatMap { classes[$0.classID] }
                 let time = school.zone.timeOfDay(of: try row["occurred_at", as: Date.self])
                 let direction: String = try directions[row["direction", as: String.self]] ?? ""

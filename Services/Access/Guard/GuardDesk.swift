@@ -32,7 +32,8 @@ struct GuardDesk: Encodable, Sendable {
     let searchNote: String?
 
     static let who = Input.lookup("who", .tr("Name, class or card")).assisted(type: "search")
-    private static let (lastPassages, maximumFound) = (10, 40)
+    private static let lastPassages = 10
+    private static let maximumFound = 40
     private static let refusalStays: TimeInterval = 180
 }
 

@@ -42,7 +42,8 @@ struct DeviceHealth: Sendable, Equatable {
             from device, lateral (select \(heard) as at) heard where school_id = \(school) and not ended
             """
         ) { row -> (UUID, DeviceHealth) in
-            let (heardAt, since): (Date?, Date?) = try (row["heard_at"], row["silent_since"])
+            let heardAt: Date? = try row["heard_at"]
+            let since: Date? = try row["silent_since"]
             let fault = try row["fault", as: String?.self].flatMap(DeviceMessage.Fault.init(rawValue:))
             let id: UUID = try row["id"]
             let isSilent: Bool = since.map { (heardAt ?? $0) <= $0 } ?? false

@@ -39,7 +39,8 @@ struct PassageCorrection: Sendable, Equatable {
 
 extension PassageCorrection: Record {
     init(row: DatabaseRow) throws {
-        let (from, until) = try (row["touched_from", as: Date.self], row["touched_until", as: Date.self])
+        let from = try row["touched_from", as: Date.self]
+        let until = try row["touched_until", as: Date.self]
         try self.init(
             passageID: row["passage_id"], wasDirection: Direction(rawValue: row["was_direction"]), wasAt: row["was_at"],
             direction: Direction(rawValue: row["direction"]), occurredAt: row["occurred_at"], isTakenBack: row["is_taken_back"],

@@ -51,7 +51,8 @@ struct Stretch {
             where r.direction is not null
             """
         ) { row -> (person: UUID, touch: Touch, place: String, outcome: String) in
-            let (device, key) = try (row["device_id", as: UUID.self], row["key", as: String.self])
+            let device = try row["device_id", as: UUID.self]
+            let key = try row["key", as: String.self]
             let touch = try Touch(
                 id: .derived(from: device, key), schoolID: row["school_id"], deviceID: device, key: key, time: row["occurred_at"],
                 receivedAt: row["received_at"], direction: Direction(rawValue: row["direction"]), isTimeRepaired: row["is_time_repaired"])

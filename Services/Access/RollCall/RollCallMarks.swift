@@ -55,7 +55,8 @@ struct RollCallMarks: Codable, Sendable, Equatable {
     var ticks: [Tick] = []
 
     static let longestName = 100
-    private static let (maximumPresses, maximumTicks) = (100, 3000)
+    private static let maximumPresses = 100
+    private static let maximumTicks = 3000
 
     /// Keeps the marks. What names a start or a person of no concern to the school is dropped, so that it holds up nothing behind it.
     ///

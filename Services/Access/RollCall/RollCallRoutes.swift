@@ -8,7 +8,9 @@ struct RollCallRoutes {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        let (database, forms, school) = (database, RollCallForms(database: database), RollCallSchool.input)
+        let database = database
+        let forms = RollCallForms(database: database)
+        let school = RollCallSchool.input
         book.page("/access/roll-call", .callRoll, about: .anySchool, inputs: school) { try await RollCallPage(for: $0, database) }
         book.get("/access/roll-call/list", .callRoll, about: .anySchool, inputs: school) { visit in
             .json(try await database.read { try RollCallList(of: try RollCallSchool(for: visit, in: $0).record, for: visit, in: $0) })

@@ -28,7 +28,8 @@ struct RateInputs: Inputs {
 
 /// The fields of a child's document.
 struct DocumentInputs: Inputs {
-    static let (longestKind, longestNumber) = (120, 60)
+    static let longestKind = 120
+    static let longestNumber = 60
     /// How far from today a document's days may lie.
     static let days = -7000...7000
 

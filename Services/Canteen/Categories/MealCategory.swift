@@ -59,7 +59,8 @@ struct MealCategory: Sendable, Equatable {
             from meal_category c where \(condition)
             """
         ) { row in
-            let (first, last): (Int, Int) = try (row["grade_from"], row["grade_to"])
+            let first: Int = try row["grade_from"]
+            let last: Int = try row["grade_to"]
             return try MealCategory(
                 id: row["id"], schoolID: row["school_id"], title: row["title"], kind: MealCategoryKind(rawValue: row["kind"]) ?? .document,
                 grades: first...max(first, last), meals: row["meals", as: [String].self].compactMap(MealKind.init),

@@ -47,7 +47,8 @@ struct WeekOfFood: Sendable, Equatable {
         let sentence: (OfDay) -> String
     }
 
-    private static let (top, bottom) = (20.0, 110.0)
+    private static let top = 20.0
+    private static let bottom = 110.0
 
     /// The whole `svg` element.
     ///

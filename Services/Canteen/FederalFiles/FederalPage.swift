@@ -48,7 +48,8 @@ struct FederalPage: Page {
 
 extension FederalPage {
     /// Two weeks back, for what the robot compares, and a week ahead.
-    private static let (back, ahead) = (14, 7)
+    private static let back = 14
+    private static let ahead = 7
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)

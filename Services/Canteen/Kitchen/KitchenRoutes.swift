@@ -53,7 +53,8 @@ struct KitchenRoutes {
     }
 
     private func cycle(in book: inout RouteBook) {
-        let (database, form) = (database, CycleForm(database: database))
+        let database = database
+        let form = CycleForm(database: database)
         book.page("/canteen/kitchen/cyclic-menu", .editMenu, about: .anySchool, inputs: CyclePage.query) {
             try await CyclePage(for: $0, database)
         }
@@ -72,7 +73,8 @@ struct KitchenRoutes {
     }
 
     private func week(in book: inout RouteBook) {
-        let (database, form) = (database, MenuWeekForm(database: database, outbox: outbox))
+        let database = database
+        let form = MenuWeekForm(database: database, outbox: outbox)
         let again: @Sendable (Visit, FieldErrors) async throws -> MenuWeekPage = { try await MenuWeekPage(for: $0, database, errors: $1) }
         book.page("/canteen/kitchen/week", .editMenu, about: .anySchool, inputs: MenuWeekPage.query) {
             try await MenuWeekPage(for: $0, database)

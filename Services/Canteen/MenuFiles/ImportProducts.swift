@@ -24,7 +24,8 @@ struct ImportProducts: Sendable {
         var lines: [String: Int] = [:]
         for row in table.rows {
             func refuse(_ why: Sentence) { bad.append(.init(line: row.line, why: why)) }
-            let (name, key) = (row["name"], row["name"].foldedLine)
+            let name = row["name"]
+            let key = row["name"].foldedLine
             guard let price = WrittenPrice.read(row["price"], noting: &account), price > .zero, price <= .mostWritten, !name.isEmpty else {
                 refuse(Sentence("A product has a name and a price above zero, not «%@».", row["price"]))
                 continue

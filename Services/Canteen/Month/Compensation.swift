@@ -79,7 +79,8 @@ struct Compensation: Sendable, Equatable {
             order by home.day, home.person_id
             """
         ) { row in
-            let (state, rate) = try (State(rawValue: row["state"]) ?? .paid, row["rate_kopecks", as: Money.self])
+            let state = try State(rawValue: row["state"]) ?? .paid
+            let rate = try row["rate_kopecks", as: Money.self]
             let day = try HomeDay(
                 person: row["person_id"], day: row["day"], state: state, rate: rate, amount: state == .paid ? rate : .zero,
                 document: row["document"], reason: row["reason"])

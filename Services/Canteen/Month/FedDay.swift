@@ -85,7 +85,8 @@ struct FedDay: Sendable, Equatable {
             ) p order by abs(p.amount) desc, p.category_id
             """
         ) { row in
-            let (amount, earlier) = try (row["amount", as: Money.self], row["earlier", as: Money.self])
+            let amount = try row["amount", as: Money.self]
+            let earlier = try row["earlier", as: Money.self]
             let childDays = (earlier + amount > .zero ? 1 : 0) - (earlier > .zero ? 1 : 0)
             return try (
                 Key(person: row["person_id"], day: row["day"]), Part(category: row["category_id"], amount: amount, childDays: childDays)

@@ -61,7 +61,8 @@ extension Eater {
             """
         ) { row in
             let child: UUID = try row["id"]
-            let (own, others): ([String?], [String?]) = try ([row["own_ration"]], [row["subsidy_ration"], row["class_ration"]])
+            let own: [String?] = try [row["own_ration"]]
+            let others: [String?] = try [row["subsidy_ration"], row["class_ration"]]
             let rations = try own.compactMap(\.self) + (row["category_rations", as: [String]?.self] ?? []) + others.compactMap(\.self)
             let covered = try Set((row["covered", as: [String]?.self] ?? []).compactMap(MealKind.init))
             return (child, try Eater(rations: rations, shift: row["shift"], grade: grades[child] ?? nil, covered: covered))

@@ -48,7 +48,9 @@ struct Serving: Sendable, Equatable {
             order by s.sold_at, s.id
             """
         ) { row in
-            let (sale, till, soldAt): (UUID, String?, Date) = try (row["id"], row["till"], row["sold_at"])
+            let sale: UUID = try row["id"]
+            let till: String? = try row["till"]
+            let soldAt: Date = try row["sold_at"]
             // The column names only the first meal of a basket.
             let first = try MealKind(rawValue: row["meal"])
             let inBasket = try meals(among: row["items", as: JSON<[SoldItem]>.self].value)

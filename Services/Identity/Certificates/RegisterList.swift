@@ -12,7 +12,8 @@ import Tables
 /// A child is looked for only in the reader's register, so a row says nothing about who learns elsewhere.
 struct RegisterList {
     /// The preview shows a cell as it was understood, so these are the words of the lists themselves.
-    private static let (yes, no) = ("да", "нет")
+    private static let yes = "да"
+    private static let no = "нет"
 
     static let kind = TableKind(
         "certificates",

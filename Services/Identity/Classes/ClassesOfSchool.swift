@@ -27,7 +27,8 @@ struct ListedClass: Sendable, Equatable {
             from class c where c.school_id = \(school) and not c.ended
             """
         ) { row in
-            let (pupils, isFree) = try (row["pupils", as: Int.self], row["is_free", as: Bool.self])
+            let pupils = try row["pupils", as: Int.self]
+            let isFree = try row["is_free", as: Bool.self]
             return try ListedClass(
                 id: row["id"], name: row.className(), pupils: pupils, teachers: row["teachers"], isIdle: isFree && pupils == 0)
         }.sorted { $0.name < $1.name }

@@ -75,7 +75,8 @@ struct OrdersPage: Page {
             group by o.id order by o.signed_on desc, o.made_at desc
             """
         ) { row in
-            let (id, pupils) = try (row["id", as: UUID.self], row["pupils", as: Int.self])
+            let id = try row["id", as: UUID.self]
+            let pupils = try row["pupils", as: Int.self]
             var tag: Tag?
             if try row["is_ahead", as: Bool.self] { tag = .wait(visit.tr("waits for its day")) }
             if try row["has_lapsed", as: Bool.self] { tag = .alarm(visit.tr("not carried out")) }

@@ -138,7 +138,8 @@ enum YearChangeFacts {
             let state = try YearChangeState(rawValue: row["state"]) ?? .prepared
             // An undone change speaks of what was applied, whatever was scheduled and withdrawn since.
             let applied = try state == .scheduled ? nil : row["applied", as: JSON<YearChange.Applied>?.self]?.value
-            let (day, classes) = try (row["day_on", as: Day?.self], row["class_steps", as: JSON<[ClassStep]>.self].value)
+            let day = try row["day_on", as: Day?.self]
+            let classes = try row["class_steps", as: JSON<[ClassStep]>.self].value
             return try YearChangeChanged(
                 changeID: row["id"], version: row["version"], schoolID: row["school_id"], year: row["year"], state: state,
                 timesApplied: row["times_applied"], day: state == .prepared ? nil : applied?.day ?? day,

@@ -27,7 +27,8 @@ struct ClassOfYear: Sendable {
 
     /// Those that have a lesson or a result in the year.
     static func all(of school: UUID, year: Int, today: Day, in tx: borrowing Transaction) throws -> [ClassOfYear] {
-        let (records, calendar) = try (records(of: school, in: tx), SchoolCalendar.of(school: school, in: tx))
+        let records = try records(of: school, in: tx)
+        let calendar = try SchoolCalendar.of(school: school, in: tx)
         let stays = try Directory.stays(inClasses: records.map(\.id), in: tx)
         let classes = records.compactMap { record in
             StudyPeriods(calendar, grade: record.name.grade, today: today).period("\(year)").map { ClassOfYear(record, $0, among: stays) }

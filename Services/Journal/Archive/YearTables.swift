@@ -105,7 +105,8 @@ struct YearTables {
     }
 
     private init(year: Int, of school: UUID, in tx: borrowing Transaction) throws {
-        let (classes, days) = try (ClassOfYear.records(of: school, in: tx), Self.days(of: year, school: school, in: tx))
+        let classes = try ClassOfYear.records(of: school, in: tx)
+        let days = try Self.days(of: year, school: school, in: tx)
         let names = Dictionary(classes.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
         let stays = try Directory.stays(inClasses: classes.map(\.id), in: tx).filter { $0.meets(days) }
         self.school = school
@@ -139,7 +140,8 @@ struct YearTables {
             order by l.subject, l.day, l.number, l.id, mark.person_id, mark.place, mark.part, mark.attempt
             """
         ) { row in
-            let (tenths, sharers) = try (row["tenths", as: Int.self], row["sharers", as: Int.self])
+            let tenths = try row["tenths", as: Int.self]
+            let sharers = try row["sharers", as: Int.self]
             let weight: String = Language.russian.text(tenths: tenths)
             let share: String = sharers == 1 ? "да" : "1 из \(sharers)"
             let counted: String = tenths == 0 || sharers == 0 ? "нет" : share

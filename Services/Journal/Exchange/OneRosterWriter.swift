@@ -194,9 +194,11 @@ struct OneRosterWriter {
             """
         ) { row -> [String] in
             guard pupils.contains(try row["pupil", as: String.self]) else { return [] }
-            let (lesson, place) = try (row["lesson_id", as: UUID.self], row["place", as: Int.self])
+            let lesson = try row["lesson_id", as: UUID.self]
+            let place = try row["place", as: Int.self]
             if last?.lesson != lesson || last?.place != place {
-                let (day, title) = try (row["day", as: Day.self], row["work", as: String?.self] ?? WorkKind.answer.title)
+                let day = try row["day", as: Day.self]
+                let title = try row["work", as: String?.self] ?? WorkKind.answer.title
                 let category = WorkKind(of: title)?.title ?? "Другая работа"
                 let term = year.calendar.term(on: day, grade: grade).flatMap { year.terms.contains($0) ? id(of: $0) : nil }
                 let own = UUID.derived(from: lesson, "work \(place)").text

@@ -10,7 +10,8 @@ enum ListKind {
     private static let subject = Column("subject", "предмет", value: .line)
     private static let pupil = Column("pupil_number", "номер ученика", "личный номер", "№ ученика", value: .number)
     private static let group = Column("group", "группа", "подгруппа", value: .line)
-    private static let (starts, ends) = ("starts", "ends")
+    private static let starts = "starts"
+    private static let ends = "ends"
 
     static let bells = TableKind(
         "bells",

@@ -61,7 +61,8 @@ struct FollowedChange: Sendable {
 
 extension FollowedChange: Record {
     init(row: DatabaseRow) throws {
-        let (times, day) = try (row["application", as: Int?.self], row["applied_on", as: Day?.self])
+        let times = try row["application", as: Int?.self]
+        let day = try row["applied_on", as: Day?.self]
         try self.init(
             id: row["id"], school: row["school_id"], year: row["year"], version: row["version"],
             applied: times.flatMap { times in day.map { (times, $0) } }, hasEnded: row["ended"],

@@ -89,7 +89,8 @@ struct NewYearProposal: Sendable {
         let pupils = try Directory.pupils(ofClasses: records.map(\.id), in: tx).mapValues { $0.map(\.id) }
         let all = try Directory.groups(ofSchool: school, in: tx).compactMap { ClassGroup($0) }
         let groups = Dictionary(all.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-        let (teachers, learners) = try (GroupPeople.teachers(of: all.map(\.id), in: tx), GroupPeople.learners(of: all.map(\.id), in: tx))
+        let teachers = try GroupPeople.teachers(of: all.map(\.id), in: tx)
+        let learners = try GroupPeople.learners(of: all.map(\.id), in: tx)
         let last = try LastYear(
             change, before: day, snapshot, groups: groups, teachers: teachers, learners: learners, pupils: Array(pupils.values.joined()),
             in: tx)

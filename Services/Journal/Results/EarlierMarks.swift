@@ -59,7 +59,8 @@ struct EarlierMarks: Sendable, Equatable {
 
 extension EarlierMarks: Record {
     init(row: DatabaseRow) throws {
-        let (marks, signed) = try (row["marks", as: [String].self], row["signed_marks", as: [String]?.self] ?? [])
+        let marks = try row["marks", as: [String].self]
+        let signed = try row["signed_marks", as: [String]?.self] ?? []
         // An older version changes `marks` alone.
         try self.init(
             personID: row["person_id"], subject: row["subject"], day: row["day"], school: row["school"],

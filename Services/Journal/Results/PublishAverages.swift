@@ -92,7 +92,8 @@ struct PublishAverages: RepeatedWork {
     private func save(_ pupils: [ChildRecord], of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> [AveragesChanged] {
         let zone = try Directory.zone(of: school, in: tx)
         let today = zone.day(of: now)
-        let (calendar, rules) = try (SchoolCalendar.of(school: school, in: tx), AssessmentRules.of(school: school, in: tx))
+        let calendar = try SchoolCalendar.of(school: school, in: tx)
+        let rules = try AssessmentRules.of(school: school, in: tx)
         let periods = pupils.map { pupil in
             let all = StudyPeriods(calendar, grade: pupil.className?.grade, today: today)
             // A year that the school has left behind was spent in another grade, perhaps with other periods.

@@ -167,7 +167,8 @@ struct WorkMark: Sendable, Equatable {
 
 extension WorkMark {
     fileprivate init(given row: DatabaseRow, presentSchools: [UUID: UUID]) throws {
-        let (person, school) = try (row["person_id", as: UUID.self], row["school_id", as: UUID.self])
+        let person = try row["person_id", as: UUID.self]
+        let school = try row["school_id", as: UUID.self]
         try self.init(
             personID: person, lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
             value: CellMarks.shown(row["value"], row["shown"]), tenths: row["tenths"], work: row["work"], comment: row["comment"],

@@ -66,7 +66,8 @@ extension SchoolTodayPage {
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             let day = visit.today
-            let (timetable, classes) = try (SchoolTimetable.of(school: school, in: tx), Directory.classes(ofSchool: school, in: tx))
+            let timetable = try SchoolTimetable.of(school: school, in: tx)
+            let classes = try Directory.classes(ofSchool: school, in: tx)
             let next = (1...daysAhead).map { day + $0 }.first { next in classes.contains { !timetable.plan(of: $0.id, on: next).isEmpty } }
             let days = try SchoolDay.of(timetable, day...(next ?? day), order: classes.map(\.id), in: tx)
             let absences = try AbsentTeacher.of(school: school, from: day, to: next ?? day, in: tx)

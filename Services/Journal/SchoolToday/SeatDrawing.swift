@@ -20,7 +20,10 @@ struct SeatDrawing: Encodable, Sendable, Equatable {
     /// A larger class gets more columns instead.
     private static let maximumRows = 18
     /// In pixels.
-    private static let (column, row, gap, caption) = (8, 9, 3, 18)
+    private static let column = 8
+    private static let row = 9
+    private static let gap = 3
+    private static let caption = 18
 
     /// - Parameter largest: the pupils of the school's largest class, so that all grades are drawn alike.
     init(_ classes: [ClassPresence], largest: Int) {

@@ -52,11 +52,13 @@ struct ChildCategory: Encodable, Sendable, Equatable {
     }
 
     private init?(_ row: DatabaseRow, _ visit: Visit) throws {
-        let (today, rates) = try (row["today", as: Day.self], row["rates", as: JSON<[MealRate]>.self].value)
+        let today = try row["today", as: Day.self]
+        let rates = try row["rates", as: JSON<[MealRate]>.self].value
         guard let begins = try [rates.map(\.from).min(), row["valid_from", as: Day?.self]].compactMap(\.self).max(),
             let rate = rates.amount(on: max(begins, today))
         else { return nil }
-        let (hasTerm, until): (Bool, Day?) = try (row["has_term"], row["valid_until"])
+        let hasTerm: Bool = try row["has_term"]
+        let until: Day? = try row["valid_until"]
         let meals = try row["meals", as: [String].self].map { Self.name(ofMeal: $0, visit) }.joined(separator: ", ")
         func date(_ day: Day) -> String { visit.format.date(day, thisYear: today.year) }
         title = try row["title", as: String?.self] ?? visit.tr("Free meals")

@@ -103,7 +103,8 @@ extension BudgetReport {
             ) p order by p.day, p.account_id, p.category_id
             """
         ) { row in
-            let (amount, earlier) = try (row["amount", as: Money.self], row["earlier", as: Money.self])
+            let amount = try row["amount", as: Money.self]
+            let earlier = try row["earlier", as: Money.self]
             return try Entry(
                 account: row["account_id"], category: row["category_id"], day: row["day"],
                 grades: row["grade", as: Int.self] <= 4 ? .primary : .senior, amount: amount,

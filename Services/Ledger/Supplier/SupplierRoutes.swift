@@ -41,7 +41,9 @@ struct SupplierRoutes {
     }
 
     private func addSupplierPayments(to book: inout RouteBook) {
-        let (database, school, form) = (database, RouteSubject.school(parameter: "school"), PaymentForm(database: database))
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
+        let form = PaymentForm(database: database)
         book.page("/ledger/schools/{school}/supplier", .closeMealMonth, about: school, inputs: SupplierPage.month) {
             try await SupplierPage(for: $0, database)
         }

@@ -9,7 +9,9 @@ struct AnnouncementRoutes: Sendable {
     let copies: SendCopies
 
     func add(to book: inout RouteBook) {
-        let (database, catalogue, writing) = (database, catalogue, WriteAnnouncement(database: database, copies: copies))
+        let database = database
+        let catalogue = catalogue
+        let writing = WriteAnnouncement(database: database, copies: copies)
         book.page("/notifier/announcements", .readMessages, about: .oneself) { try await AnnouncementsPage(for: $0, database, catalogue) }
         book.page("/notifier/announcements/new", .writeAnnouncements, about: .anySchool) {
             try await WriteAnnouncementPage(for: $0, database)

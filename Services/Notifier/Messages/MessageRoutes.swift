@@ -19,7 +19,8 @@ struct MessageRoutes: Sendable {
     let copies: SendCopies
 
     func add(to book: inout RouteBook) {
-        let (database, sending) = (database, SendMessage(database: database, copies: copies))
+        let database = database
+        let sending = SendMessage(database: database, copies: copies)
         book.page("/notifier/messages", .readMessages, about: .oneself, inputs: MailboxPage.query) {
             try await MailboxPage(for: $0, database)
         }

@@ -7,7 +7,9 @@ struct NewsRoutes: Sendable {
     let database: Database
 
     func add(to book: inout RouteBook) {
-        let (database, news, events) = (database, PublishStory(database: database), HoldEvent(database: database))
+        let database = database
+        let news = PublishStory(database: database)
+        let events = HoldEvent(database: database)
         book.page("/notifier/news", .readMessages, about: .oneself, inputs: NewsPage.query) { try await NewsPage(for: $0, database) }
         book.page("/notifier/news/new", .publishNews, about: .anySchool) { try await WriteStoryPage(for: $0, database) }
         book.form(

@@ -8,7 +8,8 @@ enum SchoolRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         book.open(.get, "/notifier/schools") { .page(try await PublicSchoolsPage(for: $0, database)) }
         book.open(.get, "/notifier/schools/{school}") { .page(try await PublicSchoolPage(for: $0, database)) }
-        let (edit, school) = ("/notifier/schools/{school}/page", RouteSubject.school(parameter: "school"))
+        let edit = "/notifier/schools/{school}/page"
+        let school = RouteSubject.school(parameter: "school")
         book.page(edit, .publishNews, about: school, inputs: Input<Bool>.saved) { try await EditSchoolPage(for: $0, database) }
         book.form(
             edit, .publishNews, about: school, inputs: EditSchoolForm.inputs,

@@ -129,7 +129,8 @@ struct Copy: Sendable, Equatable {
 extension Grades {
     /// The grades of a row of `library_book`; nil for a book that is for none.
     static func stored(in row: DatabaseRow) throws -> Grades? {
-        let (first, last) = try (row["from_grade", as: Int?.self], row["to_grade", as: Int?.self])
+        let first = try row["from_grade", as: Int?.self]
+        let last = try row["to_grade", as: Int?.self]
         return first.flatMap { Grades($0, last ?? $0) }
     }
 }

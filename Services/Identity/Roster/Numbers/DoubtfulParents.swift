@@ -101,9 +101,8 @@ extension DoubtfulParents {
             """
         ) { row -> (number: String, child: Child, parent: RosterPerson?) in
             let gender = try row["gender", as: String?.self].flatMap(Gender.init(rawValue:)) ?? .female
-            let (name, number) = try (
-                row.optionalName("adult_surname", "adult_given", "adult_patronymic"), row["adult_number", as: String.self]
-            )
+            let name = try row.optionalName("adult_surname", "adult_given", "adult_patronymic")
+            let number = try row["adult_number", as: String.self]
             let child = try Child(name: row.name(), className: row.optionalClassName())
             return (try row["number"], child, name.map { RosterPerson(number: number, name: $0, gender: gender) })
         }

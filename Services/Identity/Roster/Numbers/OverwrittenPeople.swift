@@ -33,8 +33,10 @@ enum OverwrittenPeople {
             order by s.code, n.number
             """
         ) { row -> String in
-            let (kind, number): (String, String) = try (row["kind"], row["number"])
-            let (school, former): (String, String) = try (row["code"], row["former_code"])
+            let kind: String = try row["kind"]
+            let number: String = try row["number"]
+            let school: String = try row["code"]
+            let former: String = try row["former_code"]
             let born = try row["birth_on", as: Day?.self].map { ", born \($0.iso)" } ?? ""
             let file = try row["former_file", as: String?.self].map { " under another surname (personal file \($0))" } ?? ""
             return "\(kind) \(number) of \(school), \(try row.name().full)\(born): was at \(former)\(file)"

@@ -8,7 +8,8 @@ import Web
 /// The events of a child's calendar: lessons with their changes, rooms, homework and control works; clubs; days off.
 enum SchoolEvents {
     /// How many days back and ahead.
-    static let (back, ahead) = (7, 35)
+    static let back = 7
+    static let ahead = 35
 
     /// - Parameters:
     ///   - holidays: what the days between two terms are called.

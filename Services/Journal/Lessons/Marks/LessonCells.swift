@@ -88,7 +88,8 @@ struct LessonCells: Sendable, Equatable {
             order by part, attempt
             """
         ) { row in
-            let (lesson, person) = try (row["lesson_id", as: UUID.self], row["person_id", as: UUID.self])
+            let lesson = try row["lesson_id", as: UUID.self]
+            let person = try row["person_id", as: UUID.self]
             try cells[lesson, default: [:]][person, default: LessonCells()].add(row)
         }
         return cells

@@ -24,8 +24,10 @@ struct RemindOfOwed {
             order by mark.lesson_id, person_id
             """
         ) { row in
-            let (person, due) = try (row["person_id", as: UUID.self], row["due_on", as: Day.self])
-            let (place, work) = try (row["place", as: Int.self], row["work", as: String?.self])
+            let person = try row["person_id", as: UUID.self]
+            let due = try row["due_on", as: Day.self]
+            let place = try row["place", as: Int.self]
+            let work = try row["work", as: String?.self]
             return try WriteRemark(
                 id: .derived(from: row["lesson_id", as: UUID.self], "reminder \(person) \(place) \(due)"), school: school, person: person,
                 day: today, subject: row["subject", as: String.self], text: "До \(due.short) нужно сдать: \(work ?? "работу на оценку").",

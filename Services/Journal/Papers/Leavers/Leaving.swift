@@ -41,7 +41,8 @@ struct Leaving: Sendable, Equatable {
 
     /// Of every school that he has left, the latest first.
     static func all(of pupil: UUID, in tx: borrowing Transaction) throws -> [Leaving] {
-        let (stays, orders) = try (Directory.stays(ofPupils: [pupil], in: tx), PupilOrders.lines(of: [pupil], in: tx))
+        let stays = try Directory.stays(ofPupils: [pupil], in: tx)
+        let orders = try PupilOrders.lines(of: [pupil], in: tx)
         return Set(stays.map(\.schoolID)).sorted().compactMap { Leaving(school: $0, stays: stays, orders: orders) }
             .sorted { $0.lastDay > $1.lastDay }
     }
@@ -73,7 +74,8 @@ struct Leaver: Sendable {
 
     /// The pupil of the path, if he learns or has learned in the path's school.
     static func ofSchool(_ visit: Visit, in tx: borrowing Transaction) throws -> Leaver {
-        let (school, id) = try (visit.uuid("school"), visit.uuid("pupil"))
+        let school = try visit.uuid("school")
+        let id = try visit.uuid("pupil")
         let stays = try Directory.stays(ofPupils: [id], in: tx)
         guard let child = try Directory.child(id, in: tx), child.name != nil,
             child.schoolID == school || stays.contains(where: { $0.schoolID == school })

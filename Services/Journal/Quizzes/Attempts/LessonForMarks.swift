@@ -15,7 +15,8 @@ struct LessonForMarks: Sendable {
     let lessons: [LessonKey]
 
     /// How long before the test began, in days, and how many are offered.
-    private static let (daysBefore, maximumLessons) = (14, 12)
+    private static let daysBefore = 14
+    private static let maximumLessons = 12
 
     /// Nil for whoever has no place in a class's journal.
     init?(_ assigned: AssignedQuiz, _ visit: Visit, in tx: borrowing Transaction) throws {

@@ -5,7 +5,8 @@ import Tables
 /// Reads GIFT, the open text format of Moodle: `Столица Франции? {=Париж ~Лион ~Марсель}`.
 enum GiftText {
     /// Comments before a question that say what GIFT has no sign for.
-    static let (pointsComment, allOrNothingComment) = ("// points:", "// all or nothing")
+    static let pointsComment = "// points:"
+    static let allOrNothingComment = "// all or nothing"
 
     /// The signs that a backslash keeps from being signs. While signs are looked for, a private character stands for each.
     static let signs: [Character] = ["\\", "~", "=", "#", "{", "}", ":"]

@@ -13,7 +13,8 @@ struct QuestionMarkup {
     private(set) var refusal: Sentence?
 
     /// What a question may have as attached files.
-    static let (maximumPictures, maximumPictureBytes) = (10, 10 << 20)
+    static let maximumPictures = 10
+    static let maximumPictureBytes = 10 << 20
     private static let filePrefix = "@@PLUGINFILE@@/"
     private static let markers: ClosedRange<UInt32> = 0xF800...0xF80F
 

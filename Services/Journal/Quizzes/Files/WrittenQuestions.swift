@@ -192,7 +192,8 @@ struct WrittenQuestions {
     }
 
     private mutating func takeText(_ index: Int) {
-        let (line, next) = (lines[index], line(index + 1))
+        let line = lines[index]
+        let next = self.line(index + 1)
         if isExplaining, !line.isAfterBlank, !beginsList(index + 1) { return explain(line) }
         guard let question = current else { return begin(line, text: line.text) }
         if question.number != nil, FinalKey.variant(line.text)?.rest == "", next?.isFirstQuestion == true {

@@ -52,7 +52,9 @@ struct QuizQuestion: Codable, Sendable, Equatable {
     var ended = false
 
     /// How long texts can be, in characters.
-    static let (maximumTextLength, maximumOptionLength, maximumAnswerLength) = (2000, 300, 4000)
+    static let maximumTextLength = 2000
+    static let maximumOptionLength = 300
+    static let maximumAnswerLength = 4000
     static let maximumOptions = 8
     static let maximumPoints = 100
 

@@ -35,7 +35,8 @@ struct SchoolLocks: Sendable {
             from period_opening where school_id = \(school) and year = any(\(years)) and not ended and (until_on >= \(today) or takes_back)
             """
         ) { row in
-            let (key, at) = try (Key(year: row["year"], part: row["part"], grade: row["grade"]), row["done_at", as: Date.self])
+            let key = try Key(year: row["year"], part: row["part"], grade: row["grade"])
+            let at = try row["done_at", as: Date.self]
             if let name = try row["closed_by_name", as: String?.self] {
                 closings[key] = (name, at)
             } else {

@@ -71,7 +71,10 @@ struct Debt: Sendable, Equatable {
             order by r.year, r.subject, r.id
             """
         ) { row -> Debt in
-            let (id, grade, year, setOn): (UUID, Int, Int, Day) = try (row["id"], row["grade"], row["year"], row["set_on"])
+            let id: UUID = try row["id"]
+            let grade: Int = try row["grade"]
+            let year: Int = try row["year"]
+            let setOn: Day = try row["set_on"]
             let ends = calendar.terms(of: grade).filter { StudyPeriods.year(of: $0.starts) == year }.map(\.ends).max()
             // A year whose terms end before May is not entered to its end.
             let may = Day(year: year + 1, month: 5, day: 1) ?? setOn

@@ -92,7 +92,8 @@ enum KeepingReport: SchoolReport {
     private static func byTeacher(_ keeping: JournalKeeping, _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws
         -> ReportTable
     {
-        let (people, reminders) = try (Directory.people(keeping.teachers.keys.sorted(), in: tx), reminders(scope, in: tx))
+        let people = try Directory.people(keeping.teachers.keys.sorted(), in: tx)
+        let reminders = try reminders(scope, in: tx)
         func order(_ one: (key: UUID, value: JournalKeeping.Account)) -> (Int, String, UUID) {
             (-one.value.due.total, people[one.key]?.name.full ?? "", one.key)
         }

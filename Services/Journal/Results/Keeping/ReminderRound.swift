@@ -46,7 +46,8 @@ struct ReminderRound: RepeatedWork {
             order by id for update skip locked
             """, as: UUID.self, UUID.self, Day.self)
         guard !taken.isEmpty else { return 0 }
-        let (timetable, today) = try (SchoolTimetable.of(school: school, in: tx), Directory.zone(of: school, in: tx).day(of: now))
+        let timetable = try SchoolTimetable.of(school: school, in: tx)
+        let today = try Directory.zone(of: school, in: tx).day(of: now)
         var late: [UUID: JournalKeeping.Due] = [:]
         if let period = StudyPeriods(timetable.calendar, grade: nil, today: today).all.first(where: {
             $0.year == year && $0.part.key == part

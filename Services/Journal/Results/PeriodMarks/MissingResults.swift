@@ -38,7 +38,8 @@ struct MissingResults: Sendable {
         // The first grade has no marks, and not every subject has an examination.
         let asked = all.filter { $0.plan.record.name.grade != 1 && $0.part != .exam }
         guard !asked.isEmpty else { return [:] }
-        let (marked, done) = try (marked(asked, in: tx), results(all, in: tx))
+        let marked = try marked(asked, in: tx)
+        let done = try results(all, in: tx)
         var taught: [UUID: Groups] = [:]
         for one in asked {
             var groups = marked[one.classID] ?? [:]

@@ -49,7 +49,9 @@ struct ReportRoutes {
 
     /// A copy has all classes of a parallel, so only the heads read it.
     private func addCopies(to book: inout RouteBook) {
-        let (database, copies, kind) = (database, KeepReports(kinds: kinds, database: database), ReportScope.query.kind)
+        let database = database
+        let copies = KeepReports(kinds: kinds, database: database)
+        let kind = ReportScope.query.kind
         let school = RouteSubject.school(parameter: "school")
         let copy = "/journal/schools/{school}/report-copies/{copy}"
         book.page(copy, .closePeriods, about: school, inputs: kind) { try await ReportCopyPage.read($0, database) }

@@ -5,7 +5,8 @@ import Postgres
 /// How often organisations may try names and code words (SE-11): five times in a quarter of an hour for one certificate, and all of them
 /// together twenty times a day. Each try is counted before anything is looked at.
 enum PresenceTries {
-    private static let (ofOne, ofAll) = ((tries: 5, window: 15 * 60.0), (tries: 20, window: 86_400.0))
+    private static let ofOne = (tries: 5, window: 15 * 60.0)
+    private static let ofAll = (tries: 20, window: 86_400.0)
 
     /// - Returns: until when one has to wait; nil when it may be tried.
     static func count(_ certificate: String, by organisation: UUID, at now: Date, in transaction: borrowing Transaction) throws -> Date? {

@@ -66,7 +66,8 @@ extension CertificateYearBlock {
     }
 
     private static func sums(_ balance: CertificateBalance, nominal: Money, _ visit: Visit) -> Sums {
-        let (shown, (roubles, rest)) = (visit.format.money(nominal), visit.format.parts(balance.free))
+        let shown = visit.format.money(nominal)
+        let (roubles, rest) = visit.format.parts(balance.free)
         var words = [visit.tr("The nominal is %@.", shown)]
         if let yearly = balance.yearly, yearly > nominal {
             words = [visit.tr("The nominal is %@ of the whole year's %@.", shown, visit.format.money(yearly))]

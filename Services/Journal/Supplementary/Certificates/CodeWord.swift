@@ -7,7 +7,9 @@ enum CodeWord {
     /// How short and how long it may be.
     static let length = 4...60
 
-    private static let (passes, memoryKiB, lanes): (UInt32, UInt32, UInt32) = (2, 19 * 1024, 1)
+    private static let passes: UInt32 = 2
+    private static let memoryKiB: UInt32 = 19 * 1024
+    private static let lanes: UInt32 = 1
     /// Hashes one word at a time, off the threads that answer requests.
     private static let queue = DispatchQueue(label: "journal.code-words")
     /// Set up before the first hash, so that the memory of each hash is returned to the system.

@@ -38,7 +38,8 @@ struct StudyTerm: Sendable, Equatable {
     /// After a prolongation; the last of them counts (SE-17).
     static let daysToObject = 7
     /// How long before its last day, and after it, a contract is prolonged.
-    static let (daysBefore, daysAfter) = (60, 31)
+    static let daysBefore = 60
+    static let daysAfter = 31
 
     let starts: Day
     let ends: Day

@@ -48,7 +48,8 @@ struct Programme: Sendable, Equatable, Identifiable {
     /// Academic hours of the whole period, as the organisation gives them. Nil where each group's are counted: ``ProgrammeGroup/hours``.
     var hours: Int?
 
-    static let (youngest, oldest) = (3, 18)
+    static let youngest = 3
+    static let oldest = 18
     static let maximumTitleLength = 120
     static let maximumTextLength = 5000
     static let maximumHours = 5000

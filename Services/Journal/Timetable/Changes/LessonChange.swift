@@ -70,7 +70,8 @@ struct LessonChange: Sendable, Equatable {
 
 extension LessonChange: Record {
     init(row: DatabaseRow) throws {
-        let (homeDay, homeNumber) = try (row["home_on", as: Day?.self], row["home_number", as: Int?.self])
+        let homeDay = try row["home_on", as: Day?.self]
+        let homeNumber = try row["home_number", as: Int?.self]
         let was = try row["was_subject", as: String?.self].map {
             try Content(subject: $0, teachers: row["was_teacher_ids"], rooms: row["was_rooms"])
         }

@@ -90,7 +90,8 @@ struct StoredCertificate: Sendable, Equatable {
 
 extension StoredCertificate: Record {
     init(row: DatabaseRow) throws {
-        let (reason, declinedOn) = try (row["declined_reason", as: String?.self], row["declined_on", as: Day?.self])
+        let reason = try row["declined_reason", as: String?.self]
+        let declinedOn = try row["declined_on", as: Day?.self]
         let refusal = try row["refusal", as: String?.self].flatMap(CertificateRefusal.init)
         try self.init(
             child: row["person_id"], number: row["number"], source: row["number_source", as: String?.self].flatMap(CertificateSource.init),

@@ -9,7 +9,8 @@ struct PingText: Sendable, Equatable {
     let title: String
     let text: String
 
-    private static let (maximumLines, maximumLength) = (3, 240)
+    private static let maximumLines = 3
+    private static let maximumLength = 240
 
     /// - Parameter told: notices of one child.
     init(_ told: [Notice], of child: ChildRecord?, _ words: Words) {

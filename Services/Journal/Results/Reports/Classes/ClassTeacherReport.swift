@@ -36,7 +36,8 @@ enum ClassTeacherReport: SchoolReport {
         let all = read.results.pupils(of: scope.classes)
         let moves = hasClassParts ? scope.classes.flatMap { read.movement.moves(of: [$0.id]) } : []
         let listed = all.filter { hasClassParts || $0.standing == .failing }.map(\.id) + moves.map(\.personID)
-        let (list, words) = try (ReportPupils(listed, scope, in: tx), MoveWords(moves, scope, visit, in: tx))
+        let list = try ReportPupils(listed, scope, in: tx)
+        let words = try MoveWords(moves, scope, visit, in: tx)
         if scope.level.kind == .schoolClass {
             let sheet = ReportLink(SheetReport.title(visit), scope.address.page(SheetReport.self))
             return ReportBody(

@@ -23,7 +23,8 @@ enum SheetReport: SchoolReport {
         let isClass = scope.level.kind == .schoolClass
         var parts = isClass ? [] : [ReportPart(tables: [byClass(read, visit)], isLandscape: true)]
         if isClass || scope.isWhole {
-            let (list, signers) = try (ReportPupils(scope.classes.flatMap(\.pupils), scope, in: tx), ReportSigners(scope, visit, in: tx))
+            let list = try ReportPupils(scope.classes.flatMap(\.pupils), scope, in: tx)
+            let signers = try ReportSigners(scope, visit, in: tx)
             parts += scope.classes.filter { isClass || ($0.part != nil && !$0.pupils.isEmpty) }.map { one in
                 let table = sheet(of: one, read, list, visit)
                 return ReportPart(

@@ -47,7 +47,8 @@ enum SummaryReport: SchoolReport {
         {
             results[pupil, default: [:]][part] = Dictionary(zip(subjects, values), uniquingKeysWith: { $1 })
         }
-        let (list, signers) = try (ReportPupils(everybody, scope, in: tx), ReportSigners(scope, visit, in: tx))
+        let list = try ReportPupils(everybody, scope, in: tx)
+        let signers = try ReportSigners(scope, visit, in: tx)
         let orders = try PupilOrders(of: everybody, school: scope.school.id, in: tx)
         let children = Dictionary(try Directory.children(everybody, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         return scope.classes.filter { !isTitled || !$0.pupils.isEmpty }.map { one in

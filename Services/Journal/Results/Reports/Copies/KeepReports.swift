@@ -26,7 +26,8 @@ struct KeepReports: Sendable {
 
     /// A head asks for a copy that its closing could not make.
     func answer(_ visit: Visit) async throws -> Answer {
-        let (id, school) = try (visit.uuid("copy"), visit.uuid("school"))
+        let id = try visit.uuid("copy")
+        let school = try visit.uuid("school")
         try await make(id, of: school, isHurried: false, visit)
         return .seeOther(Routes.address("/journal/schools/{school}/report-copies/{copy}", school, id))
     }
