@@ -94,15 +94,7 @@ struct Signposts: Sendable {
             let all = daily.filter { $0.key == first } + daily.filter { $0.key != first } + work.filter { open[$0.key]?.isRare == true }
             top = Array(all.prefix(Self.mostWithoutAreas))
         } else {
-            top =
-                lead
-                + ordered.flatMap { area, links -> [Link] in
-                    var spread = links.filter { area.spread?.contains($0.key) ?? false }
-                    guard !spread.isEmpty else { return [opening(area, links)] }
-                    // A section that is not in the top row is found behind the last one that is.
-                    if !spread.contains(where: \.isCurrent) { spread[spread.count - 1].isCurrent = links.contains(where: \.isCurrent) }
-                    return spread
-                }
+            top = lead + ordered.flatMap { area, links in Self.spread(links, of: area) ?? [opening(area, links)] }
         }
 
         let siblings = current.flatMap { $0.links.count > 1 && !(isFlat && $0.area.place == nil) ? $0.links : nil } ?? []
@@ -121,23 +113,12 @@ struct Signposts: Sendable {
             }
             if let tab, !tabs.contains(where: { $0.address == tab.address }) { tabs.append(tab) }
         }
-        tabs = Array(tabs.prefix(Self.mostInBar))
-        // An area gives way to its own section beside it.
-        if tabs.contains(where: { $0.key == section }) {
-            for place in tabs.indices { tabs[place].isCurrent = tabs[place].key == section }
-        }
-        bar = tabs
-        isBeyondBar = !section.isEmpty && !tabs.contains(where: \.isCurrent)
+        bar = Self.bar(of: tabs, section: section)
+        isBeyondBar = !section.isEmpty && !bar.contains(where: \.isCurrent)
 
         self.side = side
         start = link(first)?.address ?? "/"
-        if Self.hasBothSides(visit) {
-            let (key, title, address) =
-                isFamily ? ("work", visit.tr("My work"), Navigation.start(for: visit)) : ("family", visit.tr("My children"), "/")
-            otherSide = Link(key: key, title: title, address: address, icon: "icons/people")
-        } else {
-            otherSide = nil
-        }
+        otherSide = Self.hasBothSides(visit) ? Self.link(awayFrom: side, visit) : nil
         counted = filled.flatMap(\.links).filter { $0.unread != nil }
         areas = filled.map { Area(key: $0.area.key, title: visit.tr($0.area.title), icon: "icons/\($0.area.icon)", links: $0.links) }
         isAllCurrent = section == "sections"
@@ -156,6 +137,32 @@ struct Signposts: Sendable {
         if isOfFamilies != isOfStaff { return isOfFamilies ? .family : .work }
         if visit.ownChildInAddress != nil { return .family }
         return visit.cookie(Side.cookie).flatMap(Side.init(rawValue:)) ?? .work
+    }
+
+    /// Returns the sections that stand in the top row in place of their area; nil if the area itself stands there.
+    private static func spread(_ links: [Link], of area: Menu.Area) -> [Link]? {
+        var spread = links.filter { area.spread?.contains($0.key) ?? false }
+        guard !spread.isEmpty else { return nil }
+        // A section that is not in the top row is found behind the last one that is.
+        if !spread.contains(where: \.isCurrent) { spread[spread.count - 1].isCurrent = links.contains(where: \.isCurrent) }
+        return spread
+    }
+
+    /// Returns the tabs that fit into a phone's bar.
+    private static func bar(of tabs: [Link], section: String) -> [Link] {
+        var tabs = Array(tabs.prefix(Self.mostInBar))
+        // An area gives way to its own section beside it.
+        if tabs.contains(where: { $0.key == section }) {
+            for place in tabs.indices { tabs[place].isCurrent = tabs[place].key == section }
+        }
+        return tabs
+    }
+
+    /// Returns the link to the first page of the other side.
+    private static func link(awayFrom side: Side, _ visit: Visit) -> Link {
+        side == .family
+            ? Link(key: "work", title: visit.tr("My work"), address: Navigation.start(for: visit), icon: "icons/people")
+            : Link(key: "family", title: visit.tr("My children"), address: "/", icon: "icons/people")
     }
 
     /// Marks the links that a phone's second row has no room for. The current one always has room.

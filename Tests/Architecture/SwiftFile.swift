@@ -31,6 +31,27 @@ struct SwiftFile {
         }
     }
 
+    /// The lines at which an initialiser of more than 70 lines begins, counted from `init` to its closing brace.
+    var longInitialisers: [Int] {
+        lines { tokens, index in
+            guard tokens[index].word == "init", tokens.at(index - 1)?.isSign(".") != true else { return false }
+            guard let end = tokens[index...].first(where: { $0.inside("{") != nil })?.closingLine else { return false }
+            return end - tokens[index].line + 1 > 70
+        }
+    }
+
+    /// The lines that declare several names from a tuple written out on the spot: `let (a, b) = (x, y)`.
+    var packedDeclarations: [Int] {
+        lines { tokens, index in
+            guard ["let", "var"].contains(tokens[index].word) else { return false }
+            guard tokens.at(index + 1)?.inside("(") != nil else { return false }
+            var place = index + (tokens.at(index + 2)?.isSign(":") == true ? 4 : 2)
+            guard tokens.at(place)?.isSign("=") == true else { return false }
+            repeat { place += 1 } while ["try", "await"].contains(tokens.at(place)?.word)
+            return (tokens.at(place)?.inside("(")?.arguments.count ?? 0) > 1
+        }
+    }
+
     /// The lines that name the letter «ё» by itself in Swift.
     var foldsInSwift: [Int] { lines { tokens, index in tokens[index].constant == "ё" } }
 

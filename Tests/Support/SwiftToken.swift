@@ -12,6 +12,8 @@ public struct SwiftToken: Sendable {
 
     public let kind: Kind
     public let line: Int
+    /// The line of a group's closing bracket; nil for other tokens.
+    public fileprivate(set) var closingLine: Int?
 
     /// The tokens of a file. It is read byte by byte, which is quick in a debug build too.
     public static func all(in source: String) -> [SwiftToken] {
@@ -84,7 +86,8 @@ private struct SwiftReader {
             case " ", "\n": advance()
             case "(", "[", "{":
                 place += 1
-                tokens.append(SwiftToken(kind: .group(sign, self.tokens()), line: start))
+                let inner = self.tokens()
+                tokens.append(SwiftToken(kind: .group(sign, inner), line: start, closingLine: line))
             case ")", "]", "}":
                 place += 1
                 return tokens

@@ -66,16 +66,7 @@ struct DayReport: Sendable, Equatable {
     let missing: [Missing]
 
     init(school: UUID, day: Day, in transaction: borrowing Transaction) throws {
-        // Around midnight the two may have different days; a sale without the network has the till's.
-        let sales = try transaction.records(
-            """
-            select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
-                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
-            from sale s left join attempt a on a.sale_id = s.id and s.state = 'completed' and a.state in ('accepted', 'withdrawing')
-            where s.school_id = \(school) and s.day between \(day - 1) and \(day + 1) and (s.day = \(day) or a.charged_on = \(day))
-                and s.state in ('pending', 'completed')
-            order by s.sold_at, s.id
-            """, as: SaleWithCharge.self)
+        let sales = try Self.sales(school, on: day, in: transaction)
         var places: [Place: OfPlace] = [:]
         var differences: [Difference] = []
         for sale in sales {
@@ -105,13 +96,48 @@ struct DayReport: Sendable, Equatable {
             if soldOn != day { differs(.soldOn(soldOn)) } else if chargedOn != day { differs(.chargedOn(chargedOn)) }
             if charged != amount { differs(.charged(charged)) }
         }
+        differences += try Self.unknownCharges(school, on: day, in: transaction)
+        differences += try Self.refunds(school, on: day, in: transaction)
+        let zone = try Directory.school(school, in: transaction)?.zone ?? .moscow
+        self.differences = Self.joined(differences, try BookedCharges.differences(school, on: day, in: zone, transaction))
+        // Tills by their names, and the classes after them.
+        self.places = places.values.sorted { ($0.place == nil ? 1 : 0, $0.place ?? "") < ($1.place == nil ? 1 : 0, $1.place ?? "") }
+        missing = try Self.missingNumbers(school, on: day, in: transaction)
+    }
+
+    /// Returns the sales that were made or charged on the day.
+    private static func sales(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [SaleWithCharge] {
+        // Around midnight the two may have different days; a sale without the network has the till's.
+        try transaction.records(
+            """
+            select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
+                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
+            from sale s left join attempt a on a.sale_id = s.id and s.state = 'completed' and a.state in ('accepted', 'withdrawing')
+            where s.school_id = \(school) and s.day between \(day - 1) and \(day + 1) and (s.day = \(day) or a.charged_on = \(day))
+                and s.state in ('pending', 'completed')
+            order by s.sold_at, s.id
+            """, as: SaleWithCharge.self)
+    }
+
+    /// Returns the day's charges that no till knows of.
+    private static func unknownCharges(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [Difference] {
         let unknown = try transaction.rows(
             "select person_id, amount_kopecks, what from unknown_charge where school_id = \(school) and day = \(day) order by id",
             as: UUID.self, Money.self, String.self)
-        differences += unknown.map { person, amount, what in
+        return unknown.map { person, amount, what in
             Difference(kind: .unknown(what), sale: nil, person: person, place: nil, soldAt: nil, sold: nil, charged: amount)
         }
-        let returned = try transaction.records(
+    }
+
+    /// Returns the day's sales that have been refunded since, in whole or in part.
+    private static func refunds(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [Difference] {
+        try transaction.records(
             """
             select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.amount_kopecks,
                 sum(r.amount_kopecks)::bigint as refunded
@@ -125,11 +151,12 @@ struct DayReport: Sendable, Equatable {
                 kind: .returned(refunded), sale: row["id", as: UUID.self], person: row["person_id"], place: row["place"],
                 soldAt: row["sold_at", as: Date.self], sold: sold, charged: sold - refunded)
         }
-        differences += returned
-        let zone = try Directory.school(school, in: transaction)?.zone ?? .moscow
-        self.differences = Self.joined(differences, try BookedCharges.differences(school, on: day, in: zone, transaction))
-        // Tills by their names, and the classes after them.
-        self.places = places.values.sorted { ($0.place == nil ? 1 : 0, $0.place ?? "") < ($1.place == nil ? 1 : 0, $1.place ?? "") }
+    }
+
+    /// Returns, for each till, the numbers of the day's sales that have not come in.
+    private static func missingNumbers(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [Missing] {
         let counted = try transaction.records(
             """
             select till_name, local_sequence from sale
@@ -138,7 +165,7 @@ struct DayReport: Sendable, Equatable {
         ) { row in
             try (till: row["till_name", as: String.self], number: row["local_sequence", as: Int64.self])
         }
-        missing = Dictionary(grouping: counted, by: \.till).compactMap { till, numbers in
+        return Dictionary(grouping: counted, by: \.till).compactMap { till, numbers in
             let numbers = Self.missing(among: numbers.map(\.number))
             return numbers.isEmpty ? nil : Missing(till: till, numbers: numbers)
         }.sorted { $0.till < $1.till }

@@ -59,19 +59,7 @@ struct DayReportPage: Page {
 extension DayReportPage {
     /// - Parameter permission: by which the reader has come: as a cashier, or as an accountant.
     init(for visit: Visit, _ permission: Permission, _ database: Database) async throws {
-        let read = try await database.read { tx -> Reading in
-            guard let school = try Directory.schools(of: visit.viewer, permission, in: tx).first else { throw Problem.notFound }
-            let day = min(visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now), school.zone.day(of: visit.now))
-            let report = try DayReport(school: school.id, day: day, in: tx)
-            let children = try Directory.children(Array(Set(report.differences.map(\.person))), in: tx)
-            let decided = try [Permission.topUpAtDesk, .seePurchases].map {
-                try Directory.decide(visit.viewer, $0, about: .school(school.id), on: visit.today, in: tx)
-            }
-            return Reading(
-                school: school, day: day, report: report, children: Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
-                booked: try BookedDay.of(school.id, on: day, in: school.zone, tx), keepsBooks: decided[0] == .allowed,
-                seesPurchases: decided[1] == .allowed)
-        }
+        let read = try await database.read { tx in try Reading(for: visit, permission, in: tx) }
         let school = read.school
         let day = read.day
         let report = read.report
@@ -81,24 +69,11 @@ extension DayReportPage {
         days = Pager(
             visit.tr("Day"), visit.format.longDate(day), before: "\(visit.path)?day=\(day - 1)", visit.tr("The day before"),
             after: day < school.zone.day(of: visit.now) ? "\(visit.path)?day=\(day + 1)" : nil, visit.tr("The day after"))
-        func row(_ place: String, _ count: Int, _ sold: Money, _ charged: Money) -> Row {
-            let sum = visit.format.money(charged)
-            let difference: String? = sold == charged ? nil : visit.format.money(charged - sold)
-            let words: [String?] = [
-                visit.trn(count, "%d sale", "%d sales"), visit.tr("charged %@", sum), difference.map { visit.tr("difference %@", $0) },
-            ]
-            return Row(
-                place: place, count: count, sold: visit.format.money(sold), charged: sum, difference: difference,
-                words: words.compactMap(\.self).joined(separator: ", "))
-        }
-        func name(_ place: DayReport.Place) -> String {
-            place.map { $0.isEmpty ? visit.tr("Till") : $0 } ?? visit.tr("With the classes")
-        }
-        rows = report.places.map { row(name($0.place), $0.count, $0.sold, $0.charged) }
+        rows = report.places.map { Self.row(Self.name(of: $0.place, visit), $0.count, $0.sold, $0.charged, visit) }
         hasRows = !rows.isEmpty
-        total = row(
+        total = Self.row(
             visit.tr("Altogether"), report.places.reduce(0) { $0 + $1.count }, report.places.map(\.sold).total,
-            report.places.map(\.charged).total)
+            report.places.map(\.charged).total, visit)
         let refunded = report.differences.compactMap(\.kind.refund)
         let left = report.places.map(\.sold).total - refunded.total
         takings = visit.format.money(left)
@@ -113,42 +88,16 @@ extension DayReportPage {
                 line(visit.tr("The day's takings"), total.count, left, visit.tr("sold, less refunded")),
             ]
         let isNamed = permission == .sellAtTill
-        func listed(_ one: DayReport.Difference) -> Difference {
-            let child = read.children[one.person]
-            let account = child.map { visit.tr("account %@", $0.accountNumber) }
-            let place: [String?] = [
-                one.soldAt.map { visit.format.time($0) }, one.soldAt == nil ? nil : name(one.place),
-                isNamed ? account : nil,
-            ]
-            let sold = one.sold.map { visit.tr("sold for %@", visit.format.money($0)) } ?? visit.tr("not sold")
-            let charged = one.charged.map { visit.tr("charged %@", visit.format.money($0)) } ?? visit.tr("not charged")
-            let words = one.kind == .takenBack && one.place == nil ? visit.tr("being taken back") : one.kind.words(visit)
-            // What waits for its answer is no purchase yet.
-            let isPurchase = read.seesPurchases && one.kind != .notAnswered && one.kind != .notHeard
-            return Difference(
-                who: (isNamed ? child.map(FindBuyer.owner) : account) ?? "",
-                what: place.compactMap(\.self).joined(separator: " · "), sums: one.kind.refund == nil ? "\(sold) · \(charged)" : sold,
-                words: words,
-                path: isPurchase ? one.sale.map { Routes.address("/canteen/children/{child}/purchases/{sale}", one.person, $0) } : nil)
+        let listed = report.differences.map {
+            (isRefund: $0.kind.refund != nil, row: Self.listed($0, read, isNamed: isNamed, visit))
         }
-        refunds = report.differences.filter { $0.kind.refund != nil }.map(listed)
-        differences = report.differences.filter { $0.kind.refund == nil }.map(listed)
+        refunds = listed.filter(\.isRefund).map(\.row)
+        differences = listed.filter { !$0.isRefund }.map(\.row)
         hasDifferences = !differences.isEmpty
         missing = report.missing.map { one in
             visit.tr("%@: sales that have not come in: %@", one.till, one.numbers.map { "№ \($0)" }.joined(separator: ", "))
         }
-        let charged = report.places.map(\.charged).total
-        booked = bookedDay.map { one in
-            let count = visit.trn(one.sales, "In the books: %d charge", "In the books: %d charges")
-            let isOver = school.zone.day(of: one.until) > day
-            let until = isOver ? nil : visit.tr("as of %@", Format(visit.language, zone: school.zone).time(one.until))
-            // Ledger sums up every few minutes, and by the day of posting: where it agrees, its other total would only mislead.
-            let parts: [String?] =
-                one.difference == .zero && one.amount != charged
-                ? [visit.tr("The books agree with the sales"), until]
-                : [count, visit.format.money(one.amount), refunded.isEmpty ? nil : visit.tr("before refunds"), until]
-            return parts.compactMap(\.self).joined(separator: ", ")
-        }
+        booked = bookedDay.map { Self.summary(of: $0, read, hasRefunds: !refunded.isEmpty, visit) }
         let unheardOf = bookedDay?.difference ?? .zero
         unheard =
             unheardOf == .zero
@@ -161,6 +110,58 @@ extension DayReportPage {
         nothing = .empty(
             visit.tr("Nothing was sold on this day"), visit.tr("What tills and classes sell stands here, beside what was charged."))
     }
+
+    private static func row(_ place: String, _ count: Int, _ sold: Money, _ charged: Money, _ visit: Visit) -> Row {
+        let sum = visit.format.money(charged)
+        let difference: String? = sold == charged ? nil : visit.format.money(charged - sold)
+        let words: [String?] = [
+            visit.trn(count, "%d sale", "%d sales"), visit.tr("charged %@", sum), difference.map { visit.tr("difference %@", $0) },
+        ]
+        return Row(
+            place: place, count: count, sold: visit.format.money(sold), charged: sum, difference: difference,
+            words: words.compactMap(\.self).joined(separator: ", "))
+    }
+
+    private static func name(of place: DayReport.Place, _ visit: Visit) -> String {
+        place.map { $0.isEmpty ? visit.tr("Till") : $0 } ?? visit.tr("With the classes")
+    }
+
+    /// - Parameter isNamed: whether the reader sees the pupil's name, and not only the number of the account.
+    private static func listed(
+        _ one: DayReport.Difference, _ read: Reading, isNamed: Bool, _ visit: Visit
+    ) -> Difference {
+        let child = read.children[one.person]
+        let account = child.map { visit.tr("account %@", $0.accountNumber) }
+        let place: [String?] = [
+            one.soldAt.map { visit.format.time($0) }, one.soldAt == nil ? nil : name(of: one.place, visit),
+            isNamed ? account : nil,
+        ]
+        let sold = one.sold.map { visit.tr("sold for %@", visit.format.money($0)) } ?? visit.tr("not sold")
+        let charged = one.charged.map { visit.tr("charged %@", visit.format.money($0)) } ?? visit.tr("not charged")
+        let words = one.kind == .takenBack && one.place == nil ? visit.tr("being taken back") : one.kind.words(visit)
+        // What waits for its answer is no purchase yet.
+        let isPurchase = read.seesPurchases && one.kind != .notAnswered && one.kind != .notHeard
+        return Difference(
+            who: (isNamed ? child.map(FindBuyer.owner) : account) ?? "",
+            what: place.compactMap(\.self).joined(separator: " · "), sums: one.kind.refund == nil ? "\(sold) · \(charged)" : sold,
+            words: words,
+            path: isPurchase ? one.sale.map { Routes.address("/canteen/children/{child}/purchases/{sale}", one.person, $0) } : nil)
+    }
+
+    /// Returns the sentence that says what Ledger has booked for the day, and up to when.
+    private static func summary(of booked: BookedDay, _ read: Reading, hasRefunds: Bool, _ visit: Visit) -> String {
+        let zone = read.school.zone
+        let charged = read.report.places.map(\.charged).total
+        let count = visit.trn(booked.sales, "In the books: %d charge", "In the books: %d charges")
+        let isOver = zone.day(of: booked.until) > read.day
+        let until = isOver ? nil : visit.tr("as of %@", Format(visit.language, zone: zone).time(booked.until))
+        // Ledger sums up every few minutes, and by the day of posting: where it agrees, its other total would only mislead.
+        let parts: [String?] =
+            booked.difference == .zero && booked.amount != charged
+            ? [visit.tr("The books agree with the sales"), until]
+            : [count, visit.format.money(booked.amount), hasRefunds ? visit.tr("before refunds") : nil, until]
+        return parts.compactMap(\.self).joined(separator: ", ")
+    }
 }
 
 private struct Reading: Sendable {
@@ -171,6 +172,23 @@ private struct Reading: Sendable {
     let booked: BookedDay?
     let keepsBooks: Bool
     let seesPurchases: Bool
+
+    init(for visit: Visit, _ permission: Permission, in tx: borrowing Transaction) throws {
+        guard let school = try Directory.schools(of: visit.viewer, permission, in: tx).first else { throw Problem.notFound }
+        let day = min(visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now), school.zone.day(of: visit.now))
+        let report = try DayReport(school: school.id, day: day, in: tx)
+        let children = try Directory.children(Array(Set(report.differences.map(\.person))), in: tx)
+        let decided = try [Permission.topUpAtDesk, .seePurchases].map {
+            try Directory.decide(visit.viewer, $0, about: .school(school.id), on: visit.today, in: tx)
+        }
+        self.school = school
+        self.day = day
+        self.report = report
+        self.children = Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        booked = try BookedDay.of(school.id, on: day, in: school.zone, tx)
+        keepsBooks = decided[0] == .allowed
+        seesPurchases = decided[1] == .allowed
+    }
 }
 
 extension DayReport.Difference.Kind {

@@ -205,10 +205,7 @@ struct ListPage: Page {
         let groupAddress = visit.sections.contains("groups") ? Routes.address("/journal/schools/{school}/group-lists", school.id) : nil
         let isAllRefused = !report.badLines.isEmpty && ImportStep(report: report).people == 0
         groupList = roster.isOneRoster ? GroupList(address: groupAddress, isAllRefused: isAllRefused) : nil
-        kinds = roster.tables.map { table in
-            let title = RosterKind(rawValue: table.kind.name).map { visit.tr($0.title) } ?? table.kind.name
-            return "\(title): \(visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows"))"
-        }.joined(separator: ", ")
+        kinds = Self.kinds(in: roster, visit)
         // Who is taken for whom comes first: a wrong guess there shows a child to a stranger.
         var whole = report.account ?? CellAccount()
         for table in roster.tables { whole.add(table.account) }
@@ -222,34 +219,16 @@ struct ListPage: Page {
         let sums = [report.pupils, report.guardians, report.staff, report.classes]
         // Classes that a list of people opens are named apart.
         let counted = roster.classes.isEmpty ? [report.pupils, report.guardians, report.staff] : sums
-        counts =
-            loading != nil
-            ? []
-            : [
-                Count(label: visit.tr("new"), value: counted.map(\.added).reduce(0, +)),
-                Count(label: visit.tr("changed"), value: counted.map(\.changed).reduce(0, +)),
-                Count(label: visit.tr("as before"), value: counted.map(\.unchanged).reduce(0, +)),
-                Count(label: isDone ? visit.tr("have left") : visit.tr("not in the list"), value: counted.map(\.ended).reduce(0, +)),
-            ]
+        counts = loading != nil ? [] : Self.counts(counted, isDone: isDone, visit)
         groups = tried.map { visit.groups($0) } ?? []
         let lines = report.badLines
         let stale = lines.count { $0.why.text == LastYearsPlaces.refusal }
         lastYears = stale == 0 ? nil : visit.tr("This looks like last year's list. Rows with classes from before the change: %@.", stale)
-        bad = roster.described(lines.prefix(Self.shownLines)).map { line, place, subject in
-            Line(
-                number: line.line, place: visit.tr(place), subject: subject, column: line.value == nil ? nil : line.column,
-                value: line.value.map(CellValue.text.shown), why: visit.tr(line.why))
-        }
-        (firstBad, otherBad) = (Array(bad.prefix(4)), Array(bad.dropFirst(4)))
+        bad = Self.shown(lines, of: roster, visit)
+        firstBad = Array(bad.prefix(4))
+        otherBad = Array(bad.dropFirst(4))
         badOpener = otherBad.isEmpty ? nil : visit.tr("Show the other %@", otherBad.count)
-        // One row may be refused for each of its posts, children or adults.
-        let badRows = Set(lines.map(\.line)).count
-        badHeading =
-            lines.isEmpty
-            ? nil
-            : isDone
-                ? visit.trn(badRows, "%d row was not loaded", "%d rows were not loaded")
-                : visit.trn(badRows, "%d row cannot be loaded", "%d rows cannot be loaded")
+        badHeading = lines.isEmpty ? nil : Self.heading(of: lines, isDone: isDone, visit)
         badMore = lines.count > Self.shownLines ? visit.tr("These are the first %@. All of them are in the file.", Self.shownLines) : nil
         refused = lines.isEmpty ? nil : Routes.address("/identity/schools/{school}/lists/{upload}/refused", school.id, upload.id)
         leaving = tried.flatMap { visit.leaving($0, form) }
@@ -273,6 +252,40 @@ struct ListPage: Page {
     }
 
     static let shownLines = 40
+
+    /// Returns the kinds of the list's tables, each with its number of rows.
+    private static func kinds(in roster: Roster, _ visit: Visit) -> String {
+        roster.tables.map { table in
+            let title = RosterKind(rawValue: table.kind.name).map { visit.tr($0.title) } ?? table.kind.name
+            return "\(title): \(visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows"))"
+        }.joined(separator: ", ")
+    }
+
+    private static func counts(_ counted: [ImportRoster.Report.Count], isDone: Bool, _ visit: Visit) -> [Count] {
+        [
+            Count(label: visit.tr("new"), value: counted.map(\.added).reduce(0, +)),
+            Count(label: visit.tr("changed"), value: counted.map(\.changed).reduce(0, +)),
+            Count(label: visit.tr("as before"), value: counted.map(\.unchanged).reduce(0, +)),
+            Count(label: isDone ? visit.tr("have left") : visit.tr("not in the list"), value: counted.map(\.ended).reduce(0, +)),
+        ]
+    }
+
+    /// Returns the first refused lines as the page shows them.
+    private static func shown(_ lines: [BadLine], of roster: Roster, _ visit: Visit) -> [Line] {
+        roster.described(lines.prefix(Self.shownLines)).map { line, place, subject in
+            Line(
+                number: line.line, place: visit.tr(place), subject: subject, column: line.value == nil ? nil : line.column,
+                value: line.value.map(CellValue.text.shown), why: visit.tr(line.why))
+        }
+    }
+
+    private static func heading(of lines: [BadLine], isDone: Bool, _ visit: Visit) -> String {
+        // One row may be refused for each of its posts, children or adults.
+        let badRows = Set(lines.map(\.line)).count
+        return isDone
+            ? visit.trn(badRows, "%d row was not loaded", "%d rows were not loaded")
+            : visit.trn(badRows, "%d row cannot be loaded", "%d rows cannot be loaded")
+    }
 }
 
 extension Visit {

@@ -77,45 +77,11 @@ extension GroupPage {
             visit.tr(record.kind.english), record.subject, record.kind == .wholeClass || homes.isEmpty ? nil : homes,
             visit.trn(read.members.count, "%d pupil", "%d pupils"),
         ].compactMap(\.self).joined(separator: " · ")
-        func since(_ from: Day?, _ until: Day?) -> String? {
-            if let until { return visit.tr("until %@", visit.format.date(until, thisYear: visit.today.year)) }
-            return from.map { visit.tr("since %@", visit.format.date($0, thisYear: visit.today.year)) }
-        }
-        func leaving(_ person: UUID, _ name: String, subject: String? = nil) -> Confirmation {
-            let action =
-                subject.map { Routes.address("/journal/groups/{group}/teachers/{person}/end", group, person, query: ["subject": $0]) }
-                ?? Routes.address("/journal/groups/{group}/pupils/{person}/end", group, person)
-            return Confirmation(
-                id: "leave-\(person.text)", button: visit.tr("Take out"), heading: name,
-                sentence: visit.tr("From today he is in the group no more; what was stays to be read."),
-                action: action,
-                decision: visit.tr("Take out of the group"))
-        }
-        teachers = read.teachers.filter { $0.isThere(on: read.day) }.map { teacher in
-            let name = read.people[teacher.personID]?.name.full ?? "…"
-            let source = teacher.isByTimetable ? visit.tr("by the timetable") : since(teacher.from, teacher.until)
-            return Person(
-                name: name, detail: [teacher.subject, source].compactMap(\.self).joined(separator: " · "), remarks: nil,
-                leaving: read.mayManage && !teacher.isByTimetable && teacher.until == nil
-                    ? leaving(teacher.personID, name, subject: teacher.subject) : nil)
-        }
+        teachers = Self.teachers(read, visit)
         hasTeachers = !teachers.isEmpty
-        let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup
-        pupils = read.members.map { pupil in
-            let name = pupil.listedName
-            let stay = read.learners.first { $0.personID == pupil.id && $0.isThere(on: read.day) }
-            return Person(
-                name: name,
-                detail: [pupil.className?.text, stay.flatMap { since($0.from, $0.until) }].compactMap(\.self).joined(separator: " · "),
-                // Of another school's child nobody here writes remarks.
-                remarks: read.mayWrite && pupil.schoolID == record.schoolID
-                    ? Routes.address("/journal/children/{child}/remarks", pupil.id) : nil,
-                leaving: read.mayManage && isListed && !read.contracted.contains(pupil.id) ? leaving(pupil.id, name) : nil)
-        }
+        pupils = Self.pupils(read, visit)
         hasPupils = !pupils.isEmpty
-        past = read.learners.filter { read.mayManage && $0.until.map { $0 < read.day } ?? false }.map {
-            Person(name: read.people[$0.personID]?.listedName ?? "…", detail: since($0.from, $0.until) ?? "", remarks: nil, leaving: nil)
-        }
+        past = Self.formerPupils(read, visit)
         hasPast = !past.isEmpty
         journal = ClubLessons.kinds.contains(record.kind) && read.mayWrite ? Routes.address("/journal/groups/{group}/journal", group) : nil
         places =
@@ -130,7 +96,7 @@ extension GroupPage {
             GroupHours(hours, on: read.day, mayChange: read.mayChangeHours, form.ifSent(visit.path.hasSuffix("/hours")))
         }
         self.homes =
-            read.mayManage && isListed
+            read.mayManage && read.isListed
             ? LinkRow(
                 visit.tr("Classes"),
                 read.choosable.map {
@@ -158,6 +124,62 @@ extension GroupPage {
                 action: Routes.address("/journal/groups/{group}/end", group),
                 decision: visit.tr("Close the group")) : nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    private static func teachers(_ read: Reading, _ visit: Visit) -> [Person] {
+        read.teachers.filter { $0.isThere(on: read.day) }.map { teacher in
+            let name = read.people[teacher.personID]?.name.full ?? "…"
+            let source =
+                teacher.isByTimetable ? visit.tr("by the timetable") : since(teacher.from, teacher.until, visit)
+            return Person(
+                name: name, detail: [teacher.subject, source].compactMap(\.self).joined(separator: " · "), remarks: nil,
+                leaving: read.mayManage && !teacher.isByTimetable && teacher.until == nil
+                    ? leaving(read.record.id, teacher.personID, name, subject: teacher.subject, visit) : nil)
+        }
+    }
+
+    private static func pupils(_ read: Reading, _ visit: Visit) -> [Person] {
+        read.members.map { pupil in
+            let name = pupil.listedName
+            let stay = read.learners.first { $0.personID == pupil.id && $0.isThere(on: read.day) }
+            let days = stay.flatMap { since($0.from, $0.until, visit) }
+            let mayTakeOut = read.mayManage && read.isListed && !read.contracted.contains(pupil.id)
+            return Person(
+                name: name,
+                detail: [pupil.className?.text, days].compactMap(\.self).joined(separator: " · "),
+                // Of another school's child nobody here writes remarks.
+                remarks: read.mayWrite && pupil.schoolID == read.record.schoolID
+                    ? Routes.address("/journal/children/{child}/remarks", pupil.id) : nil,
+                leaving: mayTakeOut ? leaving(read.record.id, pupil.id, name, visit) : nil)
+        }
+    }
+
+    private static func formerPupils(_ read: Reading, _ visit: Visit) -> [Person] {
+        read.learners.filter { read.mayManage && $0.until.map { $0 < read.day } ?? false }.map {
+            Person(
+                name: read.people[$0.personID]?.listedName ?? "…", detail: since($0.from, $0.until, visit) ?? "",
+                remarks: nil, leaving: nil)
+        }
+    }
+
+    /// Returns «until» with the last day if there is one, and otherwise «since» with the first.
+    private static func since(_ from: Day?, _ until: Day?, _ visit: Visit) -> String? {
+        if let until { return visit.tr("until %@", visit.format.date(until, thisYear: visit.today.year)) }
+        return from.map { visit.tr("since %@", visit.format.date($0, thisYear: visit.today.year)) }
+    }
+
+    /// Returns the dialog that takes a pupil, or the teacher of `subject`, out of the group.
+    private static func leaving(
+        _ group: UUID, _ person: UUID, _ name: String, subject: String? = nil, _ visit: Visit
+    ) -> Confirmation {
+        let action =
+            subject.map { Routes.address("/journal/groups/{group}/teachers/{person}/end", group, person, query: ["subject": $0]) }
+            ?? Routes.address("/journal/groups/{group}/pupils/{person}/end", group, person)
+        return Confirmation(
+            id: "leave-\(person.text)", button: visit.tr("Take out"), heading: name,
+            sentence: visit.tr("From today he is in the group no more; what was stays to be read."),
+            action: action,
+            decision: visit.tr("Take out of the group"))
     }
 
     private static func naming(_ read: Reading, _ form: FormRenderer) -> [Field] {
@@ -192,6 +214,8 @@ extension GroupPage {
         /// Nil for a class and its parts.
         let hours: [ClubTimetable.Hours]?
         let mayChangeHours: Bool
+        /// Whether pupils are added and taken out by hand.
+        let isListed: Bool
 
         init(_ group: UUID, _ viewer: Viewer, _ today: Day, home: UUID?, in tx: borrowing Transaction) throws {
             guard let record = try Directory.group(group, in: tx) else { throw Problem.notFound }
@@ -214,6 +238,7 @@ extension GroupPage {
             mayChangeHours = try mayManage && ClubTimetable.hasOwnHours(record, in: tx)
             staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: StudyGroups.teacherRoles, in: tx) : []
             let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup
+            self.isListed = isListed
             choosable = mayManage && isListed ? all.filter { record.classIDs.isEmpty || record.classIDs.contains($0.id) } : []
             let contracted = try record.kind == .supplementary ? StudyContract.learners(of: group, on: today, in: tx) : []
             self.contracted = contracted

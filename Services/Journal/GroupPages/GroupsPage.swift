@@ -61,31 +61,7 @@ extension GroupsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let sent = try await FormRenderer(for: visit, errors: errors)
         let sentTo = try? visit.uuid("school")
-        let viewer = visit.viewer
-        let today = visit.today
-        let read = try await database.read { tx -> Reading in
-            let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
-            let seen = Set(powers.groups(for: .seeGroups))
-            let schools = try Directory.schools(Array(powers.schools(for: .seeGroups)), in: tx)
-            let classes = try schools.flatMap { try Directory.classes(ofSchool: $0.id, in: tx) }
-            let order = Dictionary(classes.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { $1 })
-            let groups = try schools.flatMap { try Directory.groups(ofSchool: $0.id, in: tx) }.filter { seen.contains($0.id) }
-                .sorted { (order[$0.id] ?? 0, $0.title, $0.id) < (order[$1.id] ?? 0, $1.title, $1.id) }
-            var sizes: [UUID: Int] = [:]
-            var troubles: [UUID: Int] = [:]
-            var turned: [UUID] = []
-            for school in schools {
-                let calendar = try SchoolCalendar.of(school: school.id, in: tx)
-                let begin = calendar.firstDay(ofYearWith: today)
-                if calendar.lastTurn?.year == today.year { turned.append(school.id) }
-                let placed = try SchoolDivisions(school.id, on: max(today, begin), in: tx)
-                sizes.merge(placed.sizes) { $1 }
-                troubles.merge(placed.troubles) { $1 }
-            }
-            return Reading(
-                schools: schools, groups: groups, classes: classes, sizes: sizes, troubles: troubles, turned: turned,
-                managed: Set(try Directory.schools(of: viewer, .manageGroups, in: tx).map(\.id)))
-        }
+        let read = try await database.read { tx in try Reading(visit.viewer, visit.today, in: tx) }
         title = visit.tr("Groups")
         let names = Dictionary(read.classes.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
         func link(_ group: GroupRecord) -> Link {
@@ -140,6 +116,33 @@ extension GroupsPage {
         /// The schools that have changed their year since this July.
         let turned: [UUID]
         let managed: Set<UUID>
+
+        init(_ viewer: Viewer, _ today: Day, in tx: borrowing Transaction) throws {
+            let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
+            let seen = Set(powers.groups(for: .seeGroups))
+            let schools = try Directory.schools(Array(powers.schools(for: .seeGroups)), in: tx)
+            let classes = try schools.flatMap { try Directory.classes(ofSchool: $0.id, in: tx) }
+            let order = Dictionary(classes.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { $1 })
+            groups = try schools.flatMap { try Directory.groups(ofSchool: $0.id, in: tx) }.filter { seen.contains($0.id) }
+                .sorted { (order[$0.id] ?? 0, $0.title, $0.id) < (order[$1.id] ?? 0, $1.title, $1.id) }
+            var sizes: [UUID: Int] = [:]
+            var troubles: [UUID: Int] = [:]
+            var turned: [UUID] = []
+            for school in schools {
+                let calendar = try SchoolCalendar.of(school: school.id, in: tx)
+                let begin = calendar.firstDay(ofYearWith: today)
+                if calendar.lastTurn?.year == today.year { turned.append(school.id) }
+                let placed = try SchoolDivisions(school.id, on: max(today, begin), in: tx)
+                sizes.merge(placed.sizes) { $1 }
+                troubles.merge(placed.troubles) { $1 }
+            }
+            self.schools = schools
+            self.classes = classes
+            self.sizes = sizes
+            self.troubles = troubles
+            self.turned = turned
+            managed = Set(try Directory.schools(of: viewer, .manageGroups, in: tx).map(\.id))
+        }
     }
 }
 

@@ -75,52 +75,49 @@ extension SubstitutionsPage {
 
     static let query = Query()
 
+    private struct Reading: Sendable {
+        let school: UUID
+        let day: Day
+        let planner: Planner
+        let present: SchoolDay
+        let absences: [AbsentTeacher]
+
+        init(school: UUID, day: Day, in tx: borrowing Transaction) throws {
+            self.school = school
+            self.day = day
+            planner = try Planner(school, in: tx)
+            absences = try AbsentTeacher.of(school: school, from: day, to: day, in: tx)
+            present = try planner.day(day, in: tx)
+        }
+
+        func address(of meeting: SchoolTimetable.Meeting) -> String {
+            Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, meeting.id)
+        }
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
         let isAdding = form.typed != nil && !visit.path.hasSuffix("/absent-teachers")
         let typedDay = form.reader?[isAdding ? LessonEdit.inputs.day : SubstitutionForms.absence.days.first]
         let day = typedDay ?? visit.query(Self.query.day) ?? visit.today
-        let (planner, present, absences) = try await database.read { tx in
-            let planner = try Planner(school, in: tx)
-            let absences = try AbsentTeacher.of(school: school, from: day, to: day, in: tx)
-            return (planner, try planner.day(day, in: tx), absences)
-        }
+        let read = try await database.read { tx in try Reading(school: school, day: day, in: tx) }
+        let planner = read.planner
+        let present = read.present
         let format = visit.format
         func link(_ day: Day, _ schoolClass: UUID? = nil, number: Int? = nil, fragment: String? = nil) -> String {
             Routes.address(
                 "/journal/schools/{school}/substitutions", school, query: ["day": day, "class": schoolClass, "number": number],
                 fragment: fragment)
         }
-        func lesson(_ meeting: SchoolTimetable.Meeting) -> String {
-            Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, meeting.id)
-        }
         title = visit.tr("Substitutions")
         self.day = format.longDate(day)
         days = Pager(
             visit.tr("Day"), format.date(day), before: link(day - 1), visit.tr("The day before"),
             after: link(day + 1), visit.tr("The day after"))
-        rows = present.meetings.compactMap { meeting in
-            guard let change = meeting.slot.change, let note = ChangeNote(meeting.slot, on: day, visit) else { return nil }
-            // What has moved within the day stands where it is held.
-            if !meeting.slot.isHeld, !change.isCancelled, change.held.day == day { return nil }
-            let away = meeting.slot.isHeld ? meeting.slot.teachers.filter(present.absent.contains) : []
-            let words = [note.words] + away.map { visit.tr("to be decided: %@ does not come", planner.name($0)) }
-            return Row(
-                number: meeting.slot.number, time: planner.time(meeting.hour, on: day), who: planner.who(meeting),
-                usual: change.was.map(planner.words) ?? "", held: meeting.slot.isHeld ? planner.words(change.now) : "",
-                note: words.filter { !$0.isEmpty }.joined(separator: "; "),
-                address: lesson(meeting), isOff: note.isOff)
-        }
+        rows = Self.changedLessons(read, visit)
         hasRows = !rows.isEmpty
-        missing = absences.map { absence in
-            let open = present.lessons(of: absence.person).count { Decision(of: $0, without: absence.person, on: present) == .none }
-            return Missing(
-                name: planner.name(absence.person),
-                days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),
-                open: open == 0 ? nil : visit.trn(open, "%d lesson without a substitute", "%d lessons without a substitute"),
-                address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, absence.id))
-        }
+        missing = Self.absentTeachers(read, visit)
         hasMissing = !missing.isEmpty
         let inputs = SubstitutionForms.absence
         let absent = form.ifSent(!isAdding)
@@ -136,16 +133,7 @@ extension SubstitutionsPage {
             planner.classes.map {
                 .init($0.name.text, link(day, $0.id, fragment: "lessons"), isCurrent: $0.id == chosen)
             })
-        lessons = present.meetings.filter { meeting in
-            guard let chosen, meeting.classes.contains(chosen) else { return false }
-            return meeting.slot.isHeld || meeting.slot.change?.isCancelled == true
-        }.map { meeting in
-            Lesson(
-                title: "\(meeting.slot.number). \(meeting.slot.subject)",
-                detail: ([meeting.slot.part?.title].compactMap(\.self) + meeting.slot.teachers.map(planner.name) + meeting.slot.rooms)
-                    .joined(separator: ", "),
-                address: lesson(meeting))
-        }
+        lessons = chosen.map { Self.changeableLessons(of: $0, read) } ?? []
         hasLessons = !lessons.isEmpty
         let filled = Set(present.meetings.filter { $0.slot.isHeld && chosen.map($0.classes.contains) ?? false }.map(\.slot.number))
         let open = chosen.map { present.hours(of: [$0]).filter { !filled.contains($0) } } ?? []
@@ -169,7 +157,53 @@ extension SubstitutionsPage {
         formID = added.text(SubstitutionForms.added.token, UUID.v7(at: visit.now))
         clash = added.notice(besides: adding)
         mayPass = added.errors["clash"] != nil
-        (maySwap, isSwap) = (false, false)
+        maySwap = false
+        isSwap = false
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    private static func changedLessons(_ read: Reading, _ visit: Visit) -> [Row] {
+        let day = read.day
+        let planner = read.planner
+        return read.present.meetings.compactMap { meeting in
+            guard let change = meeting.slot.change, let note = ChangeNote(meeting.slot, on: day, visit) else { return nil }
+            // What has moved within the day stands where it is held.
+            if !meeting.slot.isHeld, !change.isCancelled, change.held.day == day { return nil }
+            let away = meeting.slot.isHeld ? meeting.slot.teachers.filter(read.present.absent.contains) : []
+            let words = [note.words] + away.map { visit.tr("to be decided: %@ does not come", planner.name($0)) }
+            return Row(
+                number: meeting.slot.number, time: planner.time(meeting.hour, on: day), who: planner.who(meeting),
+                usual: change.was.map(planner.words) ?? "", held: meeting.slot.isHeld ? planner.words(change.now) : "",
+                note: words.filter { !$0.isEmpty }.joined(separator: "; "),
+                address: read.address(of: meeting), isOff: note.isOff)
+        }
+    }
+
+    private static func absentTeachers(_ read: Reading, _ visit: Visit) -> [Missing] {
+        let present = read.present
+        let format = visit.format
+        return read.absences.map { absence in
+            let open = present.lessons(of: absence.person).count { Decision(of: $0, without: absence.person, on: present) == .none }
+            return Missing(
+                name: read.planner.name(absence.person),
+                days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),
+                open: open == 0 ? nil : visit.trn(open, "%d lesson without a substitute", "%d lessons without a substitute"),
+                address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", read.school, absence.id))
+        }
+    }
+
+    /// Returns the lessons of a class that are held or cancelled on the day.
+    private static func changeableLessons(of schoolClass: UUID, _ read: Reading) -> [Lesson] {
+        let planner = read.planner
+        return read.present.meetings.filter { meeting in
+            guard meeting.classes.contains(schoolClass) else { return false }
+            return meeting.slot.isHeld || meeting.slot.change?.isCancelled == true
+        }.map { meeting in
+            Lesson(
+                title: "\(meeting.slot.number). \(meeting.slot.subject)",
+                detail: ([meeting.slot.part?.title].compactMap(\.self) + meeting.slot.teachers.map(planner.name) + meeting.slot.rooms)
+                    .joined(separator: ", "),
+                address: read.address(of: meeting))
+        }
     }
 }

@@ -76,45 +76,37 @@ extension ClassTextbooksPage {
         /// The usual day on which textbooks come back.
         let due: Day
         let awaited: Day?
+
+        init(schoolClass id: UUID, today: Day, in tx: borrowing Transaction) throws {
+            guard let record = try Directory.schoolClass(id, in: tx) else { throw Problem.notFound }
+            self.record = record
+            pupils = try Directory.pupils(of: id, in: tx)
+            books = try Book.textbooks(forGrade: record.name.grade, at: record.schoolID, in: tx)
+            loans = try Loan.open(of: pupils.map(\.id), at: record.schoolID, .textbook, in: tx)
+            due = try DueDays(school: record.schoolID, today: today, in: tx)
+                .due(LoanRules.of(record.schoolID, in: tx).due(.textbook, from: today), .textbook, for: record.id)
+            awaited = try SchoolYear.awaitedChange(at: record.schoolID, in: tx)
+        }
+
+        /// The pupils who have each book.
+        var holders: [UUID: Set<UUID>] {
+            Dictionary(grouping: loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }
+        }
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = ClassTextbooksForm.inputs
-        let read = try await database.read { tx -> Read? in
-            guard let record = try Directory.schoolClass(id, in: tx) else { return nil }
-            let pupils = try Directory.pupils(of: id, in: tx)
-            return Read(
-                record: record, pupils: pupils, books: try Book.textbooks(forGrade: record.name.grade, at: record.schoolID, in: tx),
-                loans: try Loan.open(of: pupils.map(\.id), at: record.schoolID, .textbook, in: tx),
-                due: try DueDays(school: record.schoolID, today: visit.today, in: tx)
-                    .due(LoanRules.of(record.schoolID, in: tx).due(.textbook, from: visit.today), .textbook, for: record.id),
-                awaited: try SchoolYear.awaitedChange(at: record.schoolID, in: tx))
-        }
-        guard let read else { throw Problem.notFound }
-        let have = Dictionary(grouping: read.loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }
+        let read = try await database.read { tx in try Read(schoolClass: id, today: visit.today, in: tx) }
         let old = read.loans.filter(LeftoverBooks(school: read.record.schoolID, today: visit.today).isOldTextbook)
-        let oldIDs = Set(old.map(\.id))
-        let oldByBook = Dictionary(grouping: old, by: \.bookID)
         isOfTwoYears = !old.isEmpty && old.count < read.loans.count
         awaited = read.awaited.map(visit.sentence(classesChangeOn:))
         title = visit.tr("Textbooks of %@", read.record.name.text)
         counter = Routes.address("/access/schools/{school}/library", read.record.schoolID)
         catalogue = Routes.address("/access/schools/{school}/books", read.record.schoolID)
         let ticked: [UUID]? = form.reader.map { $0[inputs.books] ?? [] }
-        offers = read.books.compactMap { book in
-            let need = read.pupils.count - (have[book.id]?.count ?? 0)
-            let kept = oldByBook[book.id]?.count ?? 0
-            guard need > 0 || kept > 0, book.copies > 0 else { return nil }
-            let detail = [
-                visit.tr("%@ need it, %@ are free", need, book.free),
-                kept > 0 ? visit.tr("%@ from last year will be prolonged", kept) : nil,
-            ]
-            return Offer(
-                id: book.id.text, title: book.named, detail: detail.compactMap(\.self).joined(separator: "; "),
-                isTicked: (book.free > 0 || kept > 0) && ticked?.contains(book.id) != false)
-        }
+        offers = Self.offers(read, old: old, ticked: ticked, visit)
         hasOffers = !offers.isEmpty
         nothing =
             read.books.isEmpty
@@ -127,23 +119,13 @@ extension ClassTextbooksPage {
         alarm = errors[inputs.books] ?? (hasOffers ? nil : errors[inputs.until])
         lendAddress = Routes.address("/access/classes/{class}/textbooks", id)
         returnAddress = Routes.address("/access/classes/{class}/textbooks/return", id)
-        let byPupil = Dictionary(grouping: read.loans, by: \.personID)
-        pupils = read.pupils.compactMap { pupil in
-            byPupil[pupil.id].map { loans in
-                Pupil(
-                    name: pupil.listedName, count: visit.trn(loans.count, "%d book", "%d books"),
-                    books: loans.map { loan in
-                        Box(
-                            id: loan.id.text, title: [loan.title, loan.number].compactMap(\.self).joined(separator: " № "),
-                            isOverdue: loan.isOverdue(on: visit.today), isTicked: oldIDs.isEmpty || oldIDs.contains(loan.id))
-                    })
-            }
-        }
+        pupils = Self.borrowers(read, old: old, visit)
         hasLoans = !read.loans.isEmpty
         let count = visit.query(Self.query.count) ?? 0
         switch visit.query(Self.query.done) {
         case .lent:
             done = visit.trn(count, "%d book is given out", "%d books are given out")
+            let have = read.holders
             // Whoever lacks what others of the class have.
             missing = read.pupils.compactMap { pupil in
                 let lacks = read.books.filter { book in have[book.id].map { !$0.isEmpty && !$0.contains(pupil.id) } ?? false }
@@ -158,8 +140,45 @@ extension ClassTextbooksPage {
                 let titles = old.filter { $0.personID == pupil.id }.map(\.title)
                 return titles.isEmpty ? nil : "\(pupil.listedName): \(titles.joined(separator: ", "))"
             }
-        case nil: (done, missing) = (nil, [])
+        case nil:
+            done = nil
+            missing = []
         }
         hasMissing = !missing.isEmpty
+    }
+
+    /// Returns the textbooks that some pupil needs, or keeps from last year.
+    private static func offers(_ read: Read, old: [Loan], ticked: [UUID]?, _ visit: Visit) -> [Offer] {
+        let have = read.holders
+        let oldByBook = Dictionary(grouping: old, by: \.bookID)
+        return read.books.compactMap { book in
+            let need = read.pupils.count - (have[book.id]?.count ?? 0)
+            let kept = oldByBook[book.id]?.count ?? 0
+            guard need > 0 || kept > 0, book.copies > 0 else { return nil }
+            let detail = [
+                visit.tr("%@ need it, %@ are free", need, book.free),
+                kept > 0 ? visit.tr("%@ from last year will be prolonged", kept) : nil,
+            ]
+            return Offer(
+                id: book.id.text, title: book.named, detail: detail.compactMap(\.self).joined(separator: "; "),
+                isTicked: (book.free > 0 || kept > 0) && ticked?.contains(book.id) != false)
+        }
+    }
+
+    /// Returns the pupils who have textbooks, each with those books.
+    private static func borrowers(_ read: Read, old: [Loan], _ visit: Visit) -> [Pupil] {
+        let oldIDs = Set(old.map(\.id))
+        let byPupil = Dictionary(grouping: read.loans, by: \.personID)
+        return read.pupils.compactMap { pupil in
+            byPupil[pupil.id].map { loans in
+                Pupil(
+                    name: pupil.listedName, count: visit.trn(loans.count, "%d book", "%d books"),
+                    books: loans.map { loan in
+                        Box(
+                            id: loan.id.text, title: [loan.title, loan.number].compactMap(\.self).joined(separator: " № "),
+                            isOverdue: loan.isOverdue(on: visit.today), isTicked: oldIDs.isEmpty || oldIDs.contains(loan.id))
+                    })
+            }
+        }
     }
 }

@@ -71,6 +71,22 @@ extension CounterPage {
         var leavers: [Reader] = []
         var leftover: LeftoverBooks.Counts?
         let classes: [ClassRecord]
+
+        /// - Parameter last: the loan that the form before has made or changed.
+        init(
+            school: UUID, reader asked: String, book wanted: String, last: UUID?, today: Day, in tx: borrowing Transaction
+        ) throws {
+            found = asked.isEmpty ? nil : try Reader.find(asked, at: school, byBook: true, in: tx)
+            classes = try Directory.classes(ofSchool: school, in: tx)
+            if case .reader(let reader) = found {
+                loans = try Loan.open(of: [reader.id], at: school, in: tx)
+                lost = try Loan.lost(at: school, by: reader.id, in: tx)
+            }
+            if case .several(let books) = try WantedBook.find(wanted, at: school, in: tx) { self.books = books }
+            self.last = try last.flatMap { try Loan.loan($0, in: tx) }.flatMap { $0.schoolID == school ? $0 : nil }
+            leavers = try Leavers.going(from: school, in: tx)
+            if found == nil { leftover = try LeftoverBooks(school: school, today: today).counts(in: tx) }
+        }
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
@@ -84,18 +100,8 @@ extension CounterPage {
         let asked = searched.read(search, noting: &errors) == nil ? "" : searched.spelling(of: search)
         let wanted = form.reader?[inputs.book] ?? ""
         let last = visit.query(Self.query.loan)
-        let read = try await database.read { tx -> Read in
-            let found = asked.isEmpty ? nil : try Reader.find(asked, at: school, byBook: true, in: tx)
-            var read = Read(found: found, classes: try Directory.classes(ofSchool: school, in: tx))
-            if case .reader(let reader) = found {
-                read.loans = try Loan.open(of: [reader.id], at: school, in: tx)
-                read.lost = try Loan.lost(at: school, by: reader.id, in: tx)
-            }
-            if case .several(let books) = try WantedBook.find(wanted, at: school, in: tx) { read.books = books }
-            read.last = try last.flatMap { try Loan.loan($0, in: tx) }.flatMap { $0.schoolID == school ? $0 : nil }
-            read.leavers = try Leavers.going(from: school, in: tx)
-            if found == nil { read.leftover = try LeftoverBooks(school: school, today: visit.today).counts(in: tx) }
-            return read
+        let read = try await database.read { tx in
+            try Read(school: school, reader: asked, book: wanted, last: last, today: visit.today, in: tx)
         }
         let address = Routes.address("/access/schools/{school}/library", school)
         self.address = address
@@ -105,22 +111,14 @@ extension CounterPage {
         switch read.found {
         case nil: break
         case .reader(let one): reader = one
-        case .several(let all):
-            found = all.map {
-                Somebody(
-                    name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
-            }
+        case .several(let all): found = all.map { Self.link(to: $0, at: school, visit) }
         case .schoolClass(let id, let pupils):
             found =
                 [Somebody(name: visit.tr("Textbooks of the whole class"), address: Routes.address("/access/classes/{class}/textbooks", id))]
-                + pupils.map {
-                    Somebody(
-                        name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
-                }
+                + pupils.map { Self.link(to: $0, at: school, visit) }
         case .stoppedCard(let holder, let status):
             errors[search] = visit.refusal(ofCard: status, of: holder)
-            let address = Routes.address("/access/schools/{school}/library", school, query: ["reader": holder.id])
-            found = [Somebody(name: visit.name(holder), address: address)]
+            found = [Self.link(to: holder, at: school, visit)]
         // Whoever has left and has just brought his last book is no reader any more.
         case .nobody: errors[search] = read.last == nil ? visit.tr("Nobody here has this card, name or book.") : nil
         }
@@ -133,9 +131,7 @@ extension CounterPage {
         self.found = found
         hasFound = !found.isEmpty
         done = Self.done(visit, read.last)
-        leavers = read.leavers.map {
-            Somebody(name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
-        }
+        leavers = read.leavers.map { Self.link(to: $0, at: school, visit) }
         hasLeavers = !leavers.isEmpty
         copy = form.field(CounterForm.copy, isFocused: isReturning)
         catalogue = Routes.address("/access/schools/{school}/books", school)
@@ -144,6 +140,11 @@ extension CounterPage {
         lastYear = Routes.address("/access/schools/{school}/library/last-year", school)
         leftover = read.leftover.flatMap { visit.sentence(of: $0) }
         classes = read.classes.map { Somebody(name: $0.name.text, address: Routes.address("/access/classes/{class}/textbooks", $0.id)) }
+    }
+
+    private static func link(to reader: Reader, at school: UUID, _ visit: Visit) -> Somebody {
+        let address = Routes.address("/access/schools/{school}/library", school, query: ["reader": reader.id])
+        return Somebody(name: visit.name(reader), address: address)
     }
 
     private static func done(_ visit: Visit, _ loan: Loan?) -> String? {

@@ -58,25 +58,29 @@ extension AchievementPage {
         /// The teacher who prepared the pupil, even if he no longer teaches him.
         let preparer: PersonRecord?
         let powers: Powers
+
+        init(_ id: UUID, of child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+            powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
+            guard let record = try Directory.child(child, in: tx), let achievement = try Achievement.one(id, of: child, in: tx) else {
+                throw Problem.notFound
+            }
+            section = try AchievementSection.of(achievement, in: tx)
+            let preparer = try achievement.preparedBy.flatMap { try Directory.person($0, in: tx) }
+            let teachers = try AchievementText.teachers(of: record, on: visit.today, in: tx)
+            self.child = record
+            self.achievement = achievement
+            files = try AttachedFile.on([id], in: tx)[id] ?? []
+            self.teachers =
+                teachers + (preparer.map { one in teachers.contains { $0.id == one.id } ? [] : [one] } ?? [])
+            self.preparer = preparer
+        }
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         let id = try visit.uuid("achievement")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let read = try await database.read { tx in
-            let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
-            guard let record = try Directory.child(child, in: tx), let achievement = try Achievement.one(id, of: child, in: tx) else {
-                throw Problem.notFound
-            }
-            let section = try AchievementSection.of(achievement, in: tx)
-            let preparer = try achievement.preparedBy.flatMap { try Directory.person($0, in: tx) }
-            let teachers = try AchievementText.teachers(of: record, on: visit.today, in: tx)
-            return Reading(
-                child: record, achievement: achievement, section: section, files: try AttachedFile.on([id], in: tx)[id] ?? [],
-                teachers: teachers + (preparer.map { one in teachers.contains { $0.id == one.id } ? [] : [one] } ?? []), preparer: preparer,
-                powers: powers)
-        }
+        let read = try await database.read { tx in try Reading(id, of: child, visit, in: tx) }
         let achievement = read.achievement
         let section = read.section
         let address = Routes.address("/journal/children/{child}/achievements/{achievement}", child, id)

@@ -51,6 +51,37 @@ struct PeriodStates: Sendable {
         let part: String
     }
 
+    /// The closings of a school's year, the openings that hold today, and the closings that were taken back.
+    private struct Decisions {
+        let closings: [(key: Key, by: String, at: Date)]
+        let openings: [(key: Key, classID: UUID?, until: Day, reason: String)]
+        let undone: [(key: Key, takenBack: TakenBack)]
+
+        init(school: UUID, year: Int, today: Day, in tx: borrowing Transaction) throws {
+            closings = try tx.records(
+                "select grade, part, closed_by_name, closed_at from closed_period where school_id = \(school) and year = \(year)"
+            ) { try (key: Key(row: $0), by: $0["closed_by_name", as: String.self], at: $0["closed_at", as: Date.self]) }
+            openings = try tx.records(
+                """
+                select grade, part, class_id, until_on, reason from period_opening
+                where school_id = \(school) and year = \(year) and until_on >= \(today) and not ended and not takes_back
+                order by opened_at
+                """
+            ) { row in
+                try (
+                    key: Key(row: row), classID: row["class_id", as: UUID?.self], until: row["until_on", as: Day.self],
+                    reason: row["reason", as: String.self]
+                )
+            }
+            undone = try tx.records(
+                """
+                select grade, part, opened_by_name, opened_at, reason from period_opening
+                where school_id = \(school) and year = \(year) and takes_back and not ended
+                """
+            ) { try (key: Key(row: $0), takenBack: TakenBack(by: $0["opened_by_name"], at: $0["opened_at"], reason: $0["reason"])) }
+        }
+    }
+
     let schools: [SchoolRecord]
     let school: SchoolRecord
     let parts: ResultParts
@@ -76,27 +107,7 @@ struct PeriodStates: Sendable {
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: 0).all.map { (year: year, part: $0) } }
         rules = try AssessmentRules.of(school: school.id, in: tx)
 
-        let closings = try tx.records(
-            "select grade, part, closed_by_name, closed_at from closed_period where school_id = \(school.id) and year = \(chosenYear)"
-        ) { try (key: Key(row: $0), by: $0["closed_by_name", as: String.self], at: $0["closed_at", as: Date.self]) }
-        let openings = try tx.records(
-            """
-            select grade, part, class_id, until_on, reason from period_opening
-            where school_id = \(school.id) and year = \(chosenYear) and until_on >= \(visit.today) and not ended and not takes_back
-            order by opened_at
-            """
-        ) { row in
-            try (
-                key: Key(row: row), classID: row["class_id", as: UUID?.self], until: row["until_on", as: Day.self],
-                reason: row["reason", as: String.self]
-            )
-        }
-        let undone = try tx.records(
-            """
-            select grade, part, opened_by_name, opened_at, reason from period_opening
-            where school_id = \(school.id) and year = \(chosenYear) and takes_back and not ended
-            """
-        ) { try (key: Key(row: $0), takenBack: TakenBack(by: $0["opened_by_name"], at: $0["opened_at"], reason: $0["reason"])) }
+        let decisions = try Decisions(school: school.id, year: chosenYear, today: visit.today, in: tx)
         let end = parts.days(of: part).ends
         let byGrade = Dictionary(grouping: try Directory.classes(ofSchool: school.id, in: tx), by: \.name.grade).sorted { $0.key < $1.key }
         let stays = Dictionary(grouping: try Directory.stays(inClasses: byGrade.flatMap { $0.value.map(\.id) }, in: tx), by: \.classID)
@@ -120,27 +131,15 @@ struct PeriodStates: Sendable {
         var parallels: [Parallel] = []
         for (grade, classes, parts, own) in grades {
             let key = Key(grade: grade, part: own.key)
-            var missing = [Missing]()
-            var owing = [UUID?: Int]()
-            for record in classes {
-                var counts: [String: Int] = [:]
-                for book in unset {
-                    guard let count = book.lacking[record.id]?.count, count > 0 else { continue }
-                    counts[book.subject, default: 0] += count
-                    if book.teachers.isEmpty { owing[nil, default: 0] += count }
-                    for teacher in book.teachers { owing[teacher, default: 0] += count }
-                }
-                missing += counts.sorted { $0.key < $1.key }.map {
-                    Missing(classID: record.id, className: record.name, subject: $0.key, count: $0.value)
-                }
-            }
+            let (missing, owing) = Self.missing(in: classes, among: unset)
             let named: [(teacher: PersonRecord?, count: Int)] = owing.map { id, count in (id.flatMap { teachers[$0] }, count) }
-            let takenBack = undone.first { $0.key == key }?.takenBack
+            let takenBack = decisions.undone.first { $0.key == key }?.takenBack
             parallels.append(
                 Parallel(
                     grade: grade, part: own, title: parts.title(own, visit), classes: classes,
-                    closed: closings.first { $0.key == key && takenBack == nil }.map { ($0.by, $0.at) }, takenBack: takenBack,
-                    openings: openings.filter { $0.key == key }.map { opening in
+                    closed: decisions.closings.first { $0.key == key && takenBack == nil }.map { ($0.by, $0.at) },
+                    takenBack: takenBack,
+                    openings: decisions.openings.filter { $0.key == key }.map { opening in
                         Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
                     }, missing: missing,
                     owing: named.sorted {
@@ -149,6 +148,27 @@ struct PeriodStates: Sendable {
                     lessonsToCome: classes.flatMap { Self.lessonsToCome($0.id, parts.days(of: own), timetable, visit) }))
         }
         self.parallels = parallels
+    }
+
+    /// Counts the results that the classes lack: by class and subject, and by teacher.
+    private static func missing(
+        in classes: [ClassRecord], among unset: [SchoolGradebooks.Gradebook]
+    ) -> (bySubject: [Missing], byTeacher: [UUID?: Int]) {
+        var missing = [Missing]()
+        var owing = [UUID?: Int]()
+        for record in classes {
+            var counts: [String: Int] = [:]
+            for book in unset {
+                guard let count = book.lacking[record.id]?.count, count > 0 else { continue }
+                counts[book.subject, default: 0] += count
+                if book.teachers.isEmpty { owing[nil, default: 0] += count }
+                for teacher in book.teachers { owing[teacher, default: 0] += count }
+            }
+            missing += counts.sorted { $0.key < $1.key }.map {
+                Missing(classID: record.id, className: record.name, subject: $0.key, count: $0.value)
+            }
+        }
+        return (missing, owing)
     }
 
     private static func lessonsToCome(_ schoolClass: UUID, _ days: StudyPeriods.Period, _ timetable: SchoolTimetable, _ visit: Visit)

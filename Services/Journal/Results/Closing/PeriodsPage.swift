@@ -97,55 +97,7 @@ extension PeriodsPage {
                     .init($0.name, Routes.address("/journal/periods", query: ["school": $0.id]), isCurrent: $0.id == read.school.id)
                 })
         let year = read.parts.year.year
-        parallels = read.parallels.map { parallel in
-            let isSent = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
-            let isTakingBack = isSent && visit.path.hasSuffix("/withdrawal")
-            let isTyped = isSent && !isTakingBack
-            let early = parallel.lessonsToCome.max().map { last in
-                let lessons = visit.trn(parallel.lessonsToCome.count, "%d lesson is still to come", "%d lessons are still to come")
-                return visit.tr("The period is not over: %@, the last on %@.", lessons, visit.format.date(last))
-            }
-            let count = parallel.missing.reduce(0) { $0 + $1.count }
-            let missing = MissingResults.words(count, visit)
-            let name = visit.tr("Grade %@", parallel.grade)
-            let query: TeacherAddress.Query = ["year": year, "part": parallel.part.key, "grade": parallel.grade, "shown": read.part.key]
-            return Parallel(
-                id: "grade-\(parallel.grade)", title: parallel.part == read.part ? name : "\(name), \(parallel.title)",
-                state: Self.state(parallel, visit), isClosed: parallel.closed != nil || read.rules.lessonDays != nil,
-                missing: parallel.missing.map { one in
-                    Missing(
-                        title: "\(one.className.description) \(one.subject)", count: one.count,
-                        address: SubjectResultsPage.address(one.classID, one.subject, year, parallel.part))
-                },
-                teachers: parallel.owing.map { teacher, count in
-                    let list = KeepingList(kind: .results, share: teacher == nil ? .nobody : .all)
-                    let address = ReportAddress(
-                        school: school, level: .parallel(parallel.grade), year: year, part: parallel.part,
-                        filter: ReportFilter(list: list.key, teacher: teacher?.id))
-                    return Missing(
-                        title: teacher?.name.initials ?? visit.tr("Without a teacher"), count: count,
-                        address: address.page(KeepingReport.self))
-                }, missingWords: missing,
-                closing: parallel.closed == nil || parallel.isOpen
-                    ? Confirmation(
-                        id: "close-\(parallel.grade)", button: visit.tr("Close"), heading: "\(name), \(parallel.title)",
-                        sentence: [
-                            early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." },
-                            visit.tr("Teachers will change nothing there any more; you can correct, and open it again with a reason."),
-                        ].compactMap(\.self).joined(separator: " "),
-                        action: Routes.address("/journal/schools/{school}/closings", school, query: query),
-                        decision: visit.tr("Close the period")) : nil,
-                openingAddress: Routes.address("/journal/schools/{school}/openings", school, query: query),
-                opening: Self.opening(parallel, form.ifSent(isTyped)), isOpened: isTyped,
-                takingBack: parallel.closed == nil
-                    ? nil
-                    : TakingBack(
-                        address: Routes.address("/journal/schools/{school}/closings/withdrawal", school, query: query),
-                        reason: form.ifSent(isTakingBack).field(PeriodForms.takingBack.reason, id: "back-\(parallel.grade)"),
-                        isRefused: isTakingBack),
-                copies: parallel.closed == nil
-                    ? nil : ReportAddress(school: school, level: .parallel(parallel.grade), year: year, part: parallel.part).hub)
-        }
+        parallels = read.parallels.map { Self.parallel($0, of: read, form) }
         isEmpty = parallels.isEmpty
         keeping = ReportAddress(school: school, level: .school, year: year, part: read.part).page(KeepingReport.self)
         reports = ReportAddress(school: school, level: .school, year: year, part: read.part).hub
@@ -156,6 +108,61 @@ extension PeriodsPage {
         areRulesOpen = form.typed != nil && visit.path.hasSuffix("/assessment-rules")
         rules = Self.rules(read.rules, form.ifSent(areRulesOpen))
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    private static func parallel(
+        _ parallel: PeriodStates.Parallel, of read: PeriodStates, _ form: FormRenderer
+    ) -> Parallel {
+        let visit = form.visit
+        let school = read.school.id
+        let year = read.parts.year.year
+        let isSent = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
+        let isTakingBack = isSent && visit.path.hasSuffix("/withdrawal")
+        let isTyped = isSent && !isTakingBack
+        let early = parallel.lessonsToCome.max().map { last in
+            let lessons = visit.trn(parallel.lessonsToCome.count, "%d lesson is still to come", "%d lessons are still to come")
+            return visit.tr("The period is not over: %@, the last on %@.", lessons, visit.format.date(last))
+        }
+        let count = parallel.missing.reduce(0) { $0 + $1.count }
+        let missing = MissingResults.words(count, visit)
+        let name = visit.tr("Grade %@", parallel.grade)
+        let query: TeacherAddress.Query = ["year": year, "part": parallel.part.key, "grade": parallel.grade, "shown": read.part.key]
+        return Parallel(
+            id: "grade-\(parallel.grade)", title: parallel.part == read.part ? name : "\(name), \(parallel.title)",
+            state: Self.state(parallel, visit), isClosed: parallel.closed != nil || read.rules.lessonDays != nil,
+            missing: parallel.missing.map { one in
+                Missing(
+                    title: "\(one.className.description) \(one.subject)", count: one.count,
+                    address: SubjectResultsPage.address(one.classID, one.subject, year, parallel.part))
+            },
+            teachers: parallel.owing.map { teacher, count in
+                let list = KeepingList(kind: .results, share: teacher == nil ? .nobody : .all)
+                let address = ReportAddress(
+                    school: school, level: .parallel(parallel.grade), year: year, part: parallel.part,
+                    filter: ReportFilter(list: list.key, teacher: teacher?.id))
+                return Missing(
+                    title: teacher?.name.initials ?? visit.tr("Without a teacher"), count: count,
+                    address: address.page(KeepingReport.self))
+            }, missingWords: missing,
+            closing: parallel.closed == nil || parallel.isOpen
+                ? Confirmation(
+                    id: "close-\(parallel.grade)", button: visit.tr("Close"), heading: "\(name), \(parallel.title)",
+                    sentence: [
+                        early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." },
+                        visit.tr("Teachers will change nothing there any more; you can correct, and open it again with a reason."),
+                    ].compactMap(\.self).joined(separator: " "),
+                    action: Routes.address("/journal/schools/{school}/closings", school, query: query),
+                    decision: visit.tr("Close the period")) : nil,
+            openingAddress: Routes.address("/journal/schools/{school}/openings", school, query: query),
+            opening: Self.opening(parallel, form.ifSent(isTyped)), isOpened: isTyped,
+            takingBack: parallel.closed == nil
+                ? nil
+                : TakingBack(
+                    address: Routes.address("/journal/schools/{school}/closings/withdrawal", school, query: query),
+                    reason: form.ifSent(isTakingBack).field(PeriodForms.takingBack.reason, id: "back-\(parallel.grade)"),
+                    isRefused: isTakingBack),
+            copies: parallel.closed == nil
+                ? nil : ReportAddress(school: school, level: .parallel(parallel.grade), year: year, part: parallel.part).hub)
     }
 
     private static func state(_ parallel: PeriodStates.Parallel, _ visit: Visit) -> String {

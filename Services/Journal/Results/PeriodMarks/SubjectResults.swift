@@ -67,14 +67,9 @@ struct SubjectResults: Sendable {
         let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
         let then = plan.during(year ?? plan.periods.period(on: visit.today).year)
         let subjects = (group.map { then.subjects(of: $0) } ?? then.subjects).filter(may.allows(subject:))
-        let teachers = try Directory.teachers(of: [learners.id], on: visit.today, in: tx)[learners.id] ?? []
-        let own = Set(teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject))
-        // A subject that is no longer taught still has its results.
-        guard let chosen = subject ?? subjects.first(where: own.contains) ?? subjects.first, !chosen.isEmpty, may.allows(subject: chosen)
-        else { throw Problem.notFound }
+        let (chosen, isAnothers) = try Self.choose(subject, among: subjects, of: learners, may, visit, in: tx)
         self.subject = chosen
-        isAnothers =
-            try !own.contains(chosen) && Directory.teachers(ofPlace: learners.id, on: visit.today, in: tx).contains { $0.subject == chosen }
+        self.isAnothers = isAnothers
         let grade = record.name.grade
         let periods = plan.periods
         let now = periods.period(on: visit.today)
@@ -100,17 +95,7 @@ struct SubjectResults: Sendable {
             Dictionary(own.map { ($0.part, $0) }, uniquingKeysWith: { first, _ in first })
         }
         self.results = results
-        if let moment = lock.takenBackAt {
-            let ids = pupils.map { SubjectResult.id($0.id, chosenYear, chosenPart, chosen) }
-            corrected = Set(
-                try tx.rows(
-                    """
-                    select person_id from result where id = any(\(ids)) and not ended
-                        and exists (select from result_change where result_id = result.id and changed_at <= \(moment))
-                    """, as: UUID.self))
-        } else {
-            corrected = lock.isCorrected ? Set(pupils.map(\.id)) : []
-        }
+        corrected = try Self.corrected(pupils.map(\.id), in: chosen, year: chosenYear, chosenPart, lock, in: tx)
         let marks = try assessed.marks(in: chosen, of: days, today: visit.today, in: tx)
         let attended = try Self.attended(assessed, chosen, days, in: tx)
         held = attended.held
@@ -137,6 +122,37 @@ struct SubjectResults: Sendable {
                     }
                 return (pupil.id, Standing(average: average, missed: missed, proposal: proposal))
             }, uniquingKeysWith: { first, _ in first })
+    }
+
+    /// Returns the subject asked for, or else the reader's own, or else the first; and whether only others teach it.
+    private static func choose(
+        _ asked: String?, among subjects: [String], of learners: Learners, _ may: MayWrite, _ visit: Visit,
+        in tx: borrowing Transaction
+    ) throws -> (subject: String, isAnothers: Bool) {
+        let teachers = try Directory.teachers(of: [learners.id], on: visit.today, in: tx)[learners.id] ?? []
+        let own = Set(teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject))
+        // A subject that is no longer taught still has its results.
+        guard let chosen = asked ?? subjects.first(where: own.contains) ?? subjects.first, !chosen.isEmpty, may.allows(subject: chosen)
+        else { throw Problem.notFound }
+        let isAnothers =
+            try !own.contains(chosen) && Directory.teachers(ofPlace: learners.id, on: visit.today, in: tx).contains { $0.subject == chosen }
+        return (chosen, isAnothers)
+    }
+
+    /// Returns the pupils whose result can only be corrected.
+    /// After a closing was taken back, those who had a result by then.
+    private static func corrected(
+        _ pupils: [UUID], in subject: String, year: Int, _ part: ResultPart, _ lock: PeriodLock,
+        in tx: borrowing Transaction
+    ) throws -> Set<UUID> {
+        guard let moment = lock.takenBackAt else { return lock.isCorrected ? Set(pupils) : [] }
+        let ids = pupils.map { SubjectResult.id($0, year, part, subject) }
+        return Set(
+            try tx.rows(
+                """
+                select person_id from result where id = any(\(ids)) and not ended
+                    and exists (select from result_change where result_id = result.id and changed_at <= \(moment))
+                """, as: UUID.self))
     }
 
     /// How the names of Russian and of the mathematical subjects begin.

@@ -80,24 +80,37 @@ extension ContractBookPage {
     /// With more contracts a person chooses a group first. Programs get all of them.
     private static let mostAtOnce = 30
 
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: errors)
-        let oldest = visit.today - Self.remembered
-        let (record, contracts, groups, taken, certificates) = try await database.read { tx in
+    private struct Reading: Sendable {
+        let record: SchoolRecord
+        let contracts: [StudyContract]
+        let groups: [UUID: AppliedGroup]
+        /// How many places of each group are taken.
+        let taken: [UUID: Int]
+        let certificates: [UUID: CertificateCopy]
+
+        init(school: UUID, today: Day, in tx: borrowing Transaction) throws {
+            let oldest = today - ContractBookPage.remembered
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
-            let contracts = try StudyContract.found(
+            self.record = record
+            contracts = try StudyContract.found(
                 "c.organisation_id = \(school) and c.ends_on >= \(oldest) and coalesce(c.last_on, c.closed_on, c.ends_on) >= \(oldest)",
                 in: tx)
             let ids = Array(Set(contracts.map(\.groupID)))
-            return (
-                record, contracts, try AppliedGroup.all(ids, in: tx), try AppliedGroup.taken(in: ids, on: visit.today, in: tx),
-                try CertificateCopy.of(contracts.map(\.childID), in: tx)
-            )
+            groups = try AppliedGroup.all(ids, in: tx)
+            taken = try AppliedGroup.taken(in: ids, on: today, in: tx)
+            certificates = try CertificateCopy.of(contracts.map(\.childID), in: tx)
         }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school = try visit.uuid("school")
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let read = try await database.read { tx in try Reading(school: school, today: visit.today, in: tx) }
+        let contracts = read.contracts
+        let groups = read.groups
         title = visit.tr("Contracts")
         section = OrganisationTabs.section(visit)
-        name = record.name
+        name = read.record.name
         tabs = OrganisationTabs.row(school, current: .contracts, visit)
         done = Self.prolonged(visit) ?? ContractWords.done(visit)
         let wrongOne: UUID? = if errors == nil { nil } else { try? visit.uuid("contract") }
@@ -113,7 +126,7 @@ extension ContractBookPage {
             return Row(
                 id: contract.id.text, name: contract.fullName,
                 address: Routes.address("/journal/schools/{school}/study-contracts/{contract}", school, contract.id),
-                certificate: certificates[contract.childID]?.number ?? contract.certificate,
+                certificate: read.certificates[contract.childID]?.number ?? contract.certificate,
                 days: ContractWords.days(term.starts, term.ends, visit), state: ContractWords.tag(term.state(on: today), visit),
                 reason: contract.reason, note: ContractWords.forOrganisation(contract, on: today, visit), mayProlong: mayProlong(contract),
                 ending: term.end(on: today) == nil
@@ -128,7 +141,9 @@ extension ContractBookPage {
         }
         let byGroup = Dictionary(grouping: contracts, by: \.groupID)
         let inOrder = groups.values.sorted { ($0.programme, $0.title, $0.id.text) < ($1.programme, $1.title, $1.id.text) }
-        func places(_ group: AppliedGroup) -> String { visit.tr("%@ of %@ places taken", taken[group.id] ?? 0, group.places) }
+        func places(_ group: AppliedGroup) -> String {
+            visit.tr("%@ of %@ places taken", read.taken[group.id] ?? 0, group.places)
+        }
         let mustChoose = chosen == nil && errors == nil && !visit.wantsJSON && groups.count > 1 && contracts.count > Self.mostAtOnce
         choices = (mustChoose ? inOrder : []).map { group in
             Choice(

@@ -68,19 +68,44 @@ struct WeekLessonsPage: Page {
 extension WeekLessonsPage {
     static let schoolClass = Input.identifier("class")
 
+    private struct Reading: Sendable {
+        let planner: Planner
+        let chosen: ClassRecord
+        /// The lines of the chosen class that have not ended.
+        let lines: [TimetableLine]
+        let clashes: LineClashes
+        let groups: [GroupRecord]
+
+        init(school: UUID, schoolClass asked: UUID?, today: Day, in tx: borrowing Transaction) throws {
+            let planner = try Planner(school, in: tx)
+            guard let chosen = planner.classes.first(where: { $0.id == asked }) ?? planner.classes.first else { throw Problem.notFound }
+            self.planner = planner
+            self.chosen = chosen
+            lines = try TimetableLine.of(school: school, only: chosen.id, in: tx).filter { $0.until.map { today <= $0 } ?? true }
+            clashes = try LineClashes(planner.timetable, from: today, in: tx)
+            groups = try planner.groups(of: chosen.id, in: tx)
+        }
+    }
+
+    /// One weekday of the class: a row for each line, and the numbers of the free hours.
+    private struct Column {
+        let weekday: Int
+        let title: String
+        let lines: [TimetableLine]
+        let rows: [Row]
+        let free: [Int]
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
         let asked = visit.query(Self.schoolClass)
         let today = visit.today
-        let (planner, chosen, clashes, lines, groups) = try await database.read { tx in
-            let planner = try Planner(school, in: tx)
-            guard let chosen = planner.classes.first(where: { $0.id == asked }) ?? planner.classes.first else { throw Problem.notFound }
-            let lines = try TimetableLine.of(school: school, only: chosen.id, in: tx).filter { $0.until.map { today <= $0 } ?? true }
-            return (
-                planner, chosen, try LineClashes(planner.timetable, from: today, in: tx), lines, try planner.groups(of: chosen.id, in: tx)
-            )
+        let read = try await database.read { tx in
+            try Reading(school: school, schoolClass: asked, today: today, in: tx)
         }
+        let planner = read.planner
+        let chosen = read.chosen
         func link(_ schoolClass: UUID, weekday: Int? = nil, number: Int? = nil, fragment: String? = nil) -> String {
             Routes.address(
                 "/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass, "weekday": weekday, "number": number],
@@ -92,22 +117,7 @@ extension WeekLessonsPage {
             visit.tr("Classes"),
             planner.classes.map { .init($0.name.text, link($0.id), isCurrent: $0.id == chosen.id) })
         let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
-        let week = Dictionary(grouping: lines, by: \.weekday)
-        let columns = clashes.weekdays.map { weekday in
-            let lines = week[weekday] ?? []
-            let rows = lines.map { line in
-                let found = clashes.of(line, learning: planner.timetable.part(line.group)).map { planner.words($0, visit) }
-                return Row(
-                    title: "\(line.number). \(line.subject)", detail: Self.detail(line, planner, begin, visit),
-                    clash: found.isEmpty ? nil : found.joined(separator: " "),
-                    address: Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, line.id))
-            }
-            let free = clashes.hours(of: chosen.id, on: weekday).filter { number in !lines.contains { $0.number == number } }
-            return (
-                weekday: weekday, title: visit.format.weekday(number: weekday).capitalized, lines: lines,
-                rows: rows, free: free
-            )
-        }
+        let columns = Self.columns(read, school: school, begin: begin, visit)
         days = columns.map { day in
             let free = day.free.map {
                 LinkRow.Link("+ \(visit.tr("lesson %@", $0))", link(chosen.id, weekday: day.weekday, number: $0, fragment: "add"))
@@ -127,22 +137,43 @@ extension WeekLessonsPage {
             }
             return Hour(number: number, cells: cells)
         }
-        isEmpty = lines.isEmpty
+        isEmpty = read.lines.isEmpty
         files = Routes.address("/journal/schools/{school}/timetable-files", school)
-        let isEarly = lines.contains { $0.number == 0 }
+        let isEarly = read.lines.contains { $0.number == 0 }
         warning = isEarly ? visit.tr("A lesson 0 stands in the week: lessons should not begin before the first.") : nil
         let learners =
             [(chosen.id, chosen.name.text)]
-            + groups.map { ($0.id, $0.kind.takesWholeClasses ? $0.title : "\(chosen.name.text), \($0.subject ?? ""): \($0.title)") }
+            + read.groups.map { ($0.id, $0.kind.takesWholeClasses ? $0.title : "\(chosen.name.text), \($0.subject ?? ""): \($0.title)") }
         adding =
             [form.field(LineForms.added.group, chosen.id, among: learners)]
-            + LineFields(planner, clashes, nil, of: [chosen.id], from: max(today, begin), form).all
+            + LineFields(planner, read.clashes, nil, of: [chosen.id], from: max(today, begin), form).all
         subjects = planner.subjects(inYearWith: today)
         address = link(chosen.id)
         formID = form.text(LineForms.added.token, UUID.v7(at: visit.now))
         clash = errors?["clash"]
         isAdding = errors != nil || visit.query(LineEdit.inputs.number) != nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    private static func columns(_ read: Reading, school: UUID, begin: Day, _ visit: Visit) -> [Column] {
+        let planner = read.planner
+        let clashes = read.clashes
+        let week = Dictionary(grouping: read.lines, by: \.weekday)
+        return clashes.weekdays.map { weekday in
+            let lines = week[weekday] ?? []
+            let rows = lines.map { line in
+                let found = clashes.of(line, learning: planner.timetable.part(line.group)).map { planner.words($0, visit) }
+                return Row(
+                    title: "\(line.number). \(line.subject)", detail: Self.detail(line, planner, begin, visit),
+                    clash: found.isEmpty ? nil : found.joined(separator: " "),
+                    address: Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, line.id))
+            }
+            let free = clashes.hours(of: read.chosen.id, on: weekday).filter { number in !lines.contains { $0.number == number } }
+            return Column(
+                weekday: weekday, title: visit.format.weekday(number: weekday).capitalized, lines: lines,
+                rows: rows, free: free
+            )
+        }
     }
 
     /// `1 группа, А. П. Ветрова, 214, чётные недели, с 11 января`.

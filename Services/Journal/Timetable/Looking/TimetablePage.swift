@@ -117,47 +117,9 @@ extension TimetablePage {
                         address(one, monday, nil), isCurrent: one == choice, note: child?.className?.description, accent: child?.accent)
                 })
         self.school = read.school?.text ?? ""
-        shelves = [
-            Shelf(
-                title: visit.tr("Classes"),
-                choices: read.classes.map {
-                    .init(TimetableChoice.schoolClass($0.id).text, $0.name.text, isChosen: choice == .schoolClass($0.id))
-                }),
-            Shelf(
-                title: visit.tr("Teachers"),
-                choices: read.teachers.map { .init(TimetableChoice.teacher($0.id).text, $0.name.full, isChosen: choice == .teacher($0.id)) }
-            ),
-            Shelf(
-                title: visit.tr("Rooms"),
-                choices: read.rooms.map { .init(TimetableChoice.room($0).text, $0, isChosen: choice == .room($0)) }),
-        ].filter { !$0.choices.isEmpty }
+        shelves = Self.shelves(read, visit)
         hasShelves = !shelves.isEmpty
-        let time = visit.zone.timeOfDay(of: visit.now)
-        func clubs(on day: Day) -> [Club] {
-            (read.clubs?.meetings[day] ?? []).map { meeting in
-                Club(
-                    time: meeting.hours, subject: meeting.group.title, detail: read.clubs?.detail(of: meeting, for: choice) ?? "",
-                    isNow: meeting.isRunning(at: time, on: today))
-            }
-        }
-        let last = [7, 6].first { read.lessons[monday + ($0 - 1)]?.isEmpty == false || !clubs(on: monday + ($0 - 1)).isEmpty } ?? 5
-        let days = (0..<last).map { offset -> DayPart in
-            let day = monday + offset
-            let timetable = read.timetable(on: day)
-            let rows = (read.lessons[day] ?? []).map { lesson -> Row in
-                let bell = lesson.classes.first.flatMap { timetable?.bell(lesson.slot.number, of: $0, on: day) }
-                return Row(
-                    number: lesson.slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "",
-                    subject: lesson.slot.subject, detail: read.detail(of: lesson, for: choice),
-                    isNow: lesson.slot.isHeld && day == today && bell.map { $0.starts <= time && time < $0.ends } ?? false,
-                    change: ChangeNote(lesson.slot, on: day, visit))
-            }
-            let special = timetable?.calendar.unusual[day]
-            return DayPart(
-                title: format.weekdayTitle(day), date: format.date(day), isToday: day == today, lessons: rows, hasLessons: !rows.isEmpty,
-                off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, short: rows.isEmpty ? nil : timetable?.shortDay(day),
-                afterLessons: clubs(on: day))
-        }
+        let days = Self.days(read, from: monday, visit)
         weeks = Pager(
             visit.tr("Week"), format.days(monday, monday + (days.count - 1)), before: address(choice, monday - 7, read.school),
             visit.tr("The week before"), after: address(choice, monday + 7, read.school), visit.tr("The week after"))
@@ -174,6 +136,57 @@ extension TimetablePage {
         }
         hasHolidays = !holidays.isEmpty
         tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
+    }
+
+    private static func shelves(_ read: TimetableReading, _ visit: Visit) -> [Shelf] {
+        let choice = read.choice
+        return [
+            Shelf(
+                title: visit.tr("Classes"),
+                choices: read.classes.map {
+                    .init(TimetableChoice.schoolClass($0.id).text, $0.name.text, isChosen: choice == .schoolClass($0.id))
+                }),
+            Shelf(
+                title: visit.tr("Teachers"),
+                choices: read.teachers.map { .init(TimetableChoice.teacher($0.id).text, $0.name.full, isChosen: choice == .teacher($0.id)) }
+            ),
+            Shelf(
+                title: visit.tr("Rooms"),
+                choices: read.rooms.map { .init(TimetableChoice.room($0).text, $0, isChosen: choice == .room($0)) }),
+        ].filter { !$0.choices.isEmpty }
+    }
+
+    /// Returns the days from Monday to Friday, or on to the last day of the weekend with a lesson or a club.
+    private static func days(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> [DayPart] {
+        let choice = read.choice
+        let today = visit.today
+        let format = visit.format
+        let time = visit.zone.timeOfDay(of: visit.now)
+        func clubs(on day: Day) -> [Club] {
+            (read.clubs?.meetings[day] ?? []).map { meeting in
+                Club(
+                    time: meeting.hours, subject: meeting.group.title, detail: read.clubs?.detail(of: meeting, for: choice) ?? "",
+                    isNow: meeting.isRunning(at: time, on: today))
+            }
+        }
+        let last = [7, 6].first { read.lessons[monday + ($0 - 1)]?.isEmpty == false || !clubs(on: monday + ($0 - 1)).isEmpty } ?? 5
+        return (0..<last).map { offset -> DayPart in
+            let day = monday + offset
+            let timetable = read.timetable(on: day)
+            let rows = (read.lessons[day] ?? []).map { lesson -> Row in
+                let bell = lesson.classes.first.flatMap { timetable?.bell(lesson.slot.number, of: $0, on: day) }
+                return Row(
+                    number: lesson.slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "",
+                    subject: lesson.slot.subject, detail: read.detail(of: lesson, for: choice),
+                    isNow: lesson.slot.isHeld && day == today && bell.map { $0.starts <= time && time < $0.ends } ?? false,
+                    change: ChangeNote(lesson.slot, on: day, visit))
+            }
+            let special = timetable?.calendar.unusual[day]
+            return DayPart(
+                title: format.weekdayTitle(day), date: format.date(day), isToday: day == today, lessons: rows, hasLessons: !rows.isEmpty,
+                off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, short: rows.isEmpty ? nil : timetable?.shortDay(day),
+                afterLessons: clubs(on: day))
+        }
     }
 
     /// The links for whoever edits the timetable; the first opens the class that is shown, if a class is.

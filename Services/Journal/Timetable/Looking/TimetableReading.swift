@@ -54,7 +54,12 @@ struct TimetableReading: Sendable {
         school = named
         mayManage = try Directory.schools(of: viewer, .manageTimetable, in: tx).contains { $0.id == named }
         guard let named else {
-            (timetable, choice, own, classes, teachers, rooms) = (nil, .nobody, [], [], [], [])
+            timetable = nil
+            choice = .nobody
+            own = []
+            classes = []
+            teachers = []
+            rooms = []
             return
         }
         let timetable = try SchoolTimetable.of(school: named, in: tx)
@@ -71,31 +76,41 @@ struct TimetableReading: Sendable {
         self.choice = choice
         self.own = own
         self.classes = classes
-        var people = try Directory.people(Array(taught.union(timetable.teacherIDs)), in: tx)
+        let people = try Directory.people(Array(taught.union(timetable.teacherIDs)), in: tx)
         teachers = taught.compactMap { people[$0] }.sortedByName { NameOrder($0.name, id: $0.id) }
         rooms = Set(used.flatMap(\.rooms)).union(clubs.rooms).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         if case .teacher(let id) = choice, !taught.contains(id) { throw Problem.notFound }
         try clubs.choose(choice, for: viewer, today: today, in: tx)
         self.clubs = clubs
+        names = TeacherNames(people)
         if case .child(let id) = choice, let child = children.first(where: { $0.id == id }), let present = child.classID {
-            // Old weeks of a pupil who has moved are those of his old class.
-            let places = try PastPlaces.of(id, present: .init(schoolID: named, classID: present), in: tx)
-            let groups = try OwnGroups.of([id], in: tx)
-            var known = [named: timetable]
-            for day in monday...(monday + 6) {
-                let place = places.place(on: day)
-                let there = try known[place.schoolID] ?? SchoolTimetable.of(school: place.schoolID, in: tx)
-                if known.updateValue(there, forKey: place.schoolID) == nil {
-                    people.merge(try Directory.people(there.teacherIDs, in: tx)) { $1 }
-                }
-                if place.schoolID != named { elsewhere[day] = there }
-                let plan = there.plan(of: place.classID, on: day)
-                lessons[day] = groups.own(plan, of: id, in: place.classID, on: day, by: there).map {
-                    SchoolTimetable.Meeting($0, of: place.classID, on: day)
-                }
-            }
+            try readWeek(of: id, in: present, at: named, timetable, from: monday, teachers: people, in: tx)
         } else {
             for day in monday...(monday + 6) { lessons[day] = Self.lessons(choice, on: day, timetable, classes.map(\.id)) }
+        }
+    }
+
+    /// Reads a child's lessons, each day from the class and school that the child was in on that day.
+    private mutating func readWeek(
+        of child: UUID, in present: UUID, at school: UUID, _ timetable: SchoolTimetable, from monday: Day,
+        teachers: [UUID: PersonRecord], in tx: borrowing Transaction
+    ) throws {
+        var people = teachers
+        // Old weeks of a pupil who has moved are those of his old class.
+        let places = try PastPlaces.of(child, present: .init(schoolID: school, classID: present), in: tx)
+        let groups = try OwnGroups.of([child], in: tx)
+        var known = [school: timetable]
+        for day in monday...(monday + 6) {
+            let place = places.place(on: day)
+            let there = try known[place.schoolID] ?? SchoolTimetable.of(school: place.schoolID, in: tx)
+            if known.updateValue(there, forKey: place.schoolID) == nil {
+                people.merge(try Directory.people(there.teacherIDs, in: tx)) { $1 }
+            }
+            if place.schoolID != school { elsewhere[day] = there }
+            let plan = there.plan(of: place.classID, on: day)
+            lessons[day] = groups.own(plan, of: child, in: place.classID, on: day, by: there).map {
+                SchoolTimetable.Meeting($0, of: place.classID, on: day)
+            }
         }
         names = TeacherNames(people)
     }

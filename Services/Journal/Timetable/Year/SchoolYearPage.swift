@@ -75,22 +75,30 @@ extension SchoolYearPage {
     /// How many terms, days, bells or classes a folded part names.
     private static let maximumNamed = 8
 
+    private struct Reading: Sendable {
+        let calendar: SchoolCalendar
+        let ringing: SchoolBells
+        let classes: [ClassRecord]
+        /// The first day of the present school year.
+        let begin: Day
+
+        init(school: UUID, today: Day, in tx: borrowing Transaction) throws {
+            calendar = try SchoolCalendar.of(school: school, in: tx)
+            ringing = try SchoolBells.of(school: school, in: tx)
+            classes = try Directory.classes(ofSchool: school, in: tx)
+            begin = calendar.firstDay(ofYearWith: today)
+        }
+
+        var secondShift: [ClassRecord] { classes.filter { ringing.shifts[$0.id] == 2 } }
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (calendar, ringing, all) = try await database.read { tx in
-            (
-                try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx),
-                try Directory.classes(ofSchool: school, in: tx)
-            )
-        }
-        let format = visit.format
-        let begin = calendar.firstDay(ofYearWith: visit.today)
-        func link(shift: Int, weekday: Int? = nil, variant: UUID? = nil) -> String {
-            Routes.address(
-                "/journal/schools/{school}/school-year", school, query: ["shift": shift, "weekday": weekday, "variant": variant],
-                fragment: "bells")
-        }
+        let read = try await database.read { tx in try Reading(school: school, today: visit.today, in: tx) }
+        let calendar = read.calendar
+        let ringing = read.ringing
+        let begin = read.begin
         title = visit.tr("School year")
         year = "\(begin.year)/\(begin.year + 1)"
         address = Routes.address("/journal/schools/{school}/school-year", school)
@@ -107,48 +115,19 @@ extension SchoolYearPage {
         let known = isNew ? UsualYear.terms(from: begin) : calendar.terms.filter { $0.ends >= begin }
         terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
         wrongTerms = errors?["terms"]
-        special = calendar.unusual.filter { $0.key >= begin }.sorted { $0.key < $1.key }.map { day, unusual in
-            SpecialDay(
-                title: format.longDate(day),
-                detail: [
-                    unusual.name,
-                    unusual.worksAs.map { visit.tr("lessons of %@", format.weekday(number: $0)) } ?? visit.tr("no lessons"),
-                ]
-                .filter { !$0.isEmpty }.joined(separator: ", "),
-                address: Routes.address("/journal/schools/{school}/school-year/days/{day}/end", school, day))
-        }
-        let unusual = SchoolYearForms.unusualDay
-        let weekdayLessons = (1...6).map { ($0, visit.tr("lessons of %@", format.weekday(number: $0))) }
-        addingDay = [
-            form.field(unusual.day), form.field(unusual.works, among: [(0, visit.tr("no lessons"))] + weekdayLessons),
-            form.field(unusual.reason),
-        ]
+        special = Self.unusualDays(read, school: school, visit)
+        addingDay = Self.unusualDayFields(form)
         week = WeekCount(calendar, school: school, form)
-        short = ringing.shortDays.filter { $0.key >= begin }.sorted { $0.key < $1.key }.map { day, variant in
-            SpecialDay(
-                title: format.longDate(day), detail: ringing.variants[variant]?.name ?? "",
-                address: Routes.address("/journal/schools/{school}/school-year/short-days/{day}/end", school, day))
-        }
+        short = Self.shortDays(read, school: school, visit)
         hasShort = !short.isEmpty
         addingShort = ShortDayFields.all(ringing, form)
         let bell = SchoolYearForms.bell
         let rare = (form.reader ?? visit.queryReader)[bell.plan.variant].flatMap { ringing.variants[$0] }
         let plan = SchoolBells.Plan(shift: form.sentOrLinked(bell.plan.shift) ?? 1, weekday: form.sentOrLinked(bell.plan.weekday) ?? 0)
-        (shift, weekday, variant) = (plan.shift, plan.weekday, rare?.id.text ?? "")
-        shifts = LinkRow(
-            visit.tr("Shift"),
-            (1...2).map { .init(visit.tr("Shift %@", $0), link(shift: $0, variant: rare?.id), isCurrent: $0 == plan.shift) })
-        let weekly = (0...6).map { day in
-            LinkRow.Link(
-                day == 0 ? visit.tr("every day") : format.weekday(number: day),
-                link(shift: plan.shift, weekday: day), isCurrent: rare == nil && day == plan.weekday,
-                note: day > 0 && ringing.plans[.init(shift: plan.shift, weekday: day)] != nil ? "•" : nil)
-        }
-        let variants = ringing.variants.values.sorted { $0.name < $1.name }.map { variant in
-            LinkRow.Link(
-                variant.name, link(shift: plan.shift, variant: variant.id), isCurrent: variant.id == rare?.id)
-        }
-        weekdays = LinkRow(visit.tr("Days"), weekly + variants)
+        shift = plan.shift
+        weekday = plan.weekday
+        variant = rare?.id.text ?? ""
+        (shifts, weekdays) = Self.bellLinks(ringing, plan, variant: rare?.id, school: school, visit)
         let usual = ringing.plans.isEmpty && plan == .init() ? UsualYear.bells : [:]
         let rings = rare.map { $0.bells[plan.shift] ?? [:] } ?? ringing.plans[plan] ?? usual
         // A bell that had no row would be gone with the next saving.
@@ -158,20 +137,91 @@ extension SchoolYearPage {
                 fields: [form.field(bell.from.row(number), rings[number]?.starts), form.field(bell.to.row(number), rings[number]?.ends)])
         }
         wrongBells = errors?["bells"]
-        let late = Set(ringing.shifts.filter { $0.value == 2 }.keys)
-        classes = all.map { ClassBox(id: "late-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: late.contains($0.id)) }
+        let late = Set(read.secondShift.map(\.id))
+        classes = read.classes.map {
+            ClassBox(id: "late-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: late.contains($0.id))
+        }
         // LS-10: the school decides, and knows what it does.
-        let young = all.filter { late.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
+        let young = read.secondShift.filter { [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
         warning = young.isEmpty ? nil : visit.tr("These grades should learn in the first shift: %@.", young.joined(separator: ", "))
+        folds = Self.folds(read, terms: known, week: week, hasWarning: !young.isEmpty, visit)
+    }
 
-        let isRinging = visit.query(bell.plan.shift) != nil
+    private static func unusualDays(_ read: Reading, school: UUID, _ visit: Visit) -> [SpecialDay] {
+        let format = visit.format
+        return read.calendar.unusual.filter { $0.key >= read.begin }.sorted { $0.key < $1.key }.map { day, unusual in
+            SpecialDay(
+                title: format.longDate(day),
+                detail: [
+                    unusual.name,
+                    unusual.worksAs.map { visit.tr("lessons of %@", format.weekday(number: $0)) } ?? visit.tr("no lessons"),
+                ]
+                .filter { !$0.isEmpty }.joined(separator: ", "),
+                address: Routes.address("/journal/schools/{school}/school-year/days/{day}/end", school, day))
+        }
+    }
+
+    private static func unusualDayFields(_ form: FormRenderer) -> [Field] {
+        let visit = form.visit
+        let unusual = SchoolYearForms.unusualDay
+        let weekdayLessons = (1...6).map { ($0, visit.tr("lessons of %@", visit.format.weekday(number: $0))) }
+        return [
+            form.field(unusual.day), form.field(unusual.works, among: [(0, visit.tr("no lessons"))] + weekdayLessons),
+            form.field(unusual.reason),
+        ]
+    }
+
+    private static func shortDays(_ read: Reading, school: UUID, _ visit: Visit) -> [SpecialDay] {
+        read.ringing.shortDays.filter { $0.key >= read.begin }.sorted { $0.key < $1.key }.map { day, variant in
+            SpecialDay(
+                title: visit.format.longDate(day), detail: read.ringing.variants[variant]?.name ?? "",
+                address: Routes.address("/journal/schools/{school}/school-year/short-days/{day}/end", school, day))
+        }
+    }
+
+    /// Returns the links that choose whose bells are shown: a shift's, and a weekday's or a short day's.
+    private static func bellLinks(
+        _ ringing: SchoolBells, _ plan: SchoolBells.Plan, variant shown: UUID?, school: UUID, _ visit: Visit
+    ) -> (shifts: LinkRow, weekdays: LinkRow) {
+        func link(shift: Int, weekday: Int? = nil, variant: UUID? = nil) -> String {
+            Routes.address(
+                "/journal/schools/{school}/school-year", school, query: ["shift": shift, "weekday": weekday, "variant": variant],
+                fragment: "bells")
+        }
+        let shifts = LinkRow(
+            visit.tr("Shift"),
+            (1...2).map { .init(visit.tr("Shift %@", $0), link(shift: $0, variant: shown), isCurrent: $0 == plan.shift) })
+        let weekly = (0...6).map { day in
+            LinkRow.Link(
+                day == 0 ? visit.tr("every day") : visit.format.weekday(number: day),
+                link(shift: plan.shift, weekday: day), isCurrent: shown == nil && day == plan.weekday,
+                note: day > 0 && ringing.plans[.init(shift: plan.shift, weekday: day)] != nil ? "•" : nil)
+        }
+        let variants = ringing.variants.values.sorted { $0.name < $1.name }.map { variant in
+            LinkRow.Link(
+                variant.name, link(shift: plan.shift, variant: variant.id), isCurrent: variant.id == shown)
+        }
+        return (shifts, LinkRow(visit.tr("Days"), weekly + variants))
+    }
+
+    /// Returns what each folded part says of itself, and whether it is open.
+    private static func folds(
+        _ read: Reading, terms known: [SchoolCalendar.Term], week: WeekCount, hasWarning: Bool, _ visit: Visit
+    ) -> Folds {
+        let format = visit.format
+        let calendar = read.calendar
+        let ringing = read.ringing
+        let isNew = calendar.terms.isEmpty
+        let isRinging = visit.query(SchoolYearForms.bell.plan.shift) != nil
         let asked = SchoolYearPart(postedTo: visit.path) ?? visit.query(SchoolYearPart.input) ?? (isRinging ? .bells : nil)
         func fold(_ part: SchoolYearPart, _ held: [String], isDue: Bool = false) -> SchoolYearFold {
             let shown = held.prefix(Self.maximumNamed).joined(separator: "; ") + (held.count > Self.maximumNamed ? "…" : "")
             return SchoolYearFold(isOpen: part == asked || isDue, holds: held.isEmpty ? visit.tr("not set") : shown)
         }
-        func coming(_ days: some Sequence<Day>) -> [String] { days.filter { $0 >= begin }.sorted().map { format.date($0) } }
-        folds = Folds(
+        func coming(_ days: some Sequence<Day>) -> [String] {
+            days.filter { $0 >= read.begin }.sorted().map { format.date($0) }
+        }
+        return Folds(
             terms: fold(
                 .terms, isNew ? [] : known.map { "\(format.term($0.name)): \(format.days($0.starts, $0.ends))" },
                 isDue: isNew || known.contains(where: \.isCut)),
@@ -179,7 +229,7 @@ extension SchoolYearPage {
             bells: fold(
                 .bells, ringing.usual.sorted { $0.key < $1.key }.map { "\($0.value.starts.text)–\($0.value.ends.text)" },
                 isDue: ringing.plans.isEmpty),
-            shifts: fold(.shifts, all.filter { late.contains($0.id) }.map(\.name.text), isDue: !young.isEmpty),
+            shifts: fold(.shifts, read.secondShift.map(\.name.text), isDue: hasWarning),
             weeks: fold(.weeks, [week.words]))
     }
 
