@@ -34,7 +34,7 @@ extension Paper {
             parts: parts)
     }
 
-    private static func text(of cell: Cell) -> String {
+    private static func text(of cell: TableCell) -> String {
         switch cell.value {
         case .text(let text): text
         case .money(let sum): "\(sum.kopecks)"
