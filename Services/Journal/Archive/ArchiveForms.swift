@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the archive's addresses and forms take.
+/// The query parameters and form fields of the archive's routes.
 enum ArchiveInputs {
     struct Terms: Inputs {
         let books = Input.whole("books", .tr("Class journals, years"), in: KeepingTerms.range)
@@ -24,7 +24,7 @@ enum ArchiveInputs {
     static let removal = Removal()
 }
 
-/// A head's three decisions: to store a year, for how long books are kept, and to destroy them afterwards.
+/// Handles a school head's three forms: archive a year, set the retention periods, and destroy expired papers.
 struct ArchiveForms: Sendable {
     let database: Database
 
@@ -63,7 +63,7 @@ struct ArchiveForms: Sendable {
         return .seeOther(Routes.address("/journal/schools/{school}/archive", school, query: ["year": year, "saved": 1]))
     }
 
-    /// AR-7: only after the term, and with who decided it and on what ground.
+    /// Destroys a year's books or summaries once their retention period is over, recording who and why (AR-7).
     func remove(_ visit: Visit) async throws -> Answer {
         let (school, inputs) = (try visit.uuid("school"), ArchiveInputs.removal)
         guard let year = visit.query(ArchiveInputs.year), let kind = visit.query(inputs.kind) else { throw Problem.notFound }

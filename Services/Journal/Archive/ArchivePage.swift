@@ -4,16 +4,16 @@ import Kernel
 import Postgres
 import Web
 
-/// A school's closed years: their gaps before they are stored, their books and editions afterwards, and for how long they are kept.
+/// The archive of a school's closed years: gaps before archiving, books and editions after, and retention periods.
 struct ArchivePage: Page {
     struct Edition: Encodable, Sendable, Equatable {
         let title: String
-        /// With class and kind, for whoever hears only the link.
+        /// The link's label for screen readers, which also names the class and the kind of paper.
         let label: String
         let address: String
     }
 
-    /// Of one class; the newest edition first.
+    /// The archived books and summaries of one class, the newest edition first.
     struct Shelf: Encodable, Sendable, Equatable {
         let name: String
         let books: [Edition]
@@ -38,7 +38,7 @@ struct ArchivePage: Page {
     let title: String
     let section: String = "periods"
     private(set) var period: String?
-    /// Nil with fewer than two.
+    /// Links to the archive's years; nil with fewer than two years.
     private(set) var years: LinkRow?
     private(set) var nothing: StateBlock?
     let saved: Bool
@@ -46,7 +46,7 @@ struct ArchivePage: Page {
     private(set) var state: String?
     private(set) var progress: ArchiveProgress?
     private(set) var progressAddress: String = ""
-    /// The classes that have some, until the year is stored.
+    /// The classes whose journals have gaps; empty once archiving is requested.
     private(set) var gaps: [Gaps] = []
     private(set) var storing: Confirmation?
     private(set) var shelves: [Shelf] = []
@@ -60,7 +60,7 @@ struct ArchivePage: Page {
 }
 
 extension ArchivePage {
-    /// What is read about the shown year.
+    /// The shown year's classes, counts of gaps, stored volumes and records of destruction.
     private struct Details: Sendable {
         let classes: [ClassRecord]
         let gaps: [UUID: Int]
@@ -82,7 +82,7 @@ extension ArchivePage {
         Routes.address("/journal/schools/{school}/archive", school, query: ["year": year])
     }
 
-    /// `2026/27`.
+    /// Returns a school year's short name: `2026/27` for 2026.
     private static func short(_ year: Int) -> String { "\(year)/\(String(year + 1).suffix(2))" }
 
     static func title(of year: Int, _ visit: Visit) -> String { visit.tr("School year %@", short(year)) }

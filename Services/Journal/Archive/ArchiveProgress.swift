@@ -2,15 +2,15 @@ import Foundation
 import Postgres
 import Web
 
-/// How far the round is with a year.
+/// The progress of the archiving job on one school year, as the archive's page shows it.
 struct ArchiveProgress: Encodable, Sendable, Equatable {
     let words: String
     let classes: Int
     let done: Int
-    /// Says that some class could not be drawn.
+    /// The message that counts the classes whose processing failed; nil if none did.
     let trouble: String?
 
-    /// Nil when nothing is to be done.
+    /// Returns nil when the job has no work pending for the year.
     init?(_ year: ArchivedYear, _ visit: Visit) {
         guard year.isWorkedOn else { return nil }
         classes = max(year.classes, 1)
@@ -25,7 +25,7 @@ struct ArchiveProgress: Encodable, Sendable, Equatable {
         trouble = year.failed == 0 ? nil : visit.tr("Classes that failed, and are tried again every minute: %@.", year.failed)
     }
 
-    /// Says it anew until it is over; then the page is loaded again.
+    /// Streams the rendered progress whenever it changes; a last, empty event makes the page reload.
     static func live(_ visit: Visit, _ database: Database, _ pages: Pages) throws -> AsyncStream<ServerEvent> {
         let (school, year) = (try visit.uuid("school"), visit.query(ArchiveInputs.year))
         return AsyncStream { continuation in

@@ -6,10 +6,10 @@ import Postgres
 import Service
 import Web
 
-/// Lists the classes of closed years, and does what is due for them one at a time.
+/// The scheduled job that lists the classes of closed years and does their pending `ClassWork` one at a time.
 ///
-/// A year is looked at when it closes, after something of it was written, and once it is stored also every day: that finds what no
-/// trigger notes, such as a corrected day of a pupil's arrival.
+/// A year is surveyed when it closes, after any write to it, and daily once it is archived. The daily survey finds what
+/// no trigger notes, such as a corrected day of a pupil's arrival.
 struct ArchiveRound: RepeatedWork {
     static let name = "archive"
     let database: Database
@@ -57,7 +57,9 @@ struct ArchiveRound: RepeatedWork {
         }
     }
 
-    /// - Parameter surveyed: the last survey that was known; if there is a later one, another copy has done it.
+    /// Lists a year's classes and marks each as due for work.
+    ///
+    /// - Parameter surveyed: the time of the last known survey; after a later one, by another replica, nothing is done.
     private static func survey(_ year: Int, of school: UUID, unlessSince surveyed: String, at now: Date, in tx: borrowing Transaction)
         throws
     {
@@ -80,7 +82,7 @@ struct ArchiveRound: RepeatedWork {
         try noteState(of: year, school: school, in: tx)
     }
 
-    /// For step 9 of the change of year.
+    /// Records on the closed year whether it is fully archived, for step 9 of the change of year.
     static func noteState(of year: Int, school: UUID, in tx: borrowing Transaction) throws {
         try ClosedYears.note(archived: ArchivedYear.find(year, of: school, in: tx)?.isStored == true, year: year, school: school, in: tx)
     }

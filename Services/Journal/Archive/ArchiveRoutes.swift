@@ -4,7 +4,7 @@ import Foundation
 import Postgres
 import Web
 
-/// Where heads keep the books of closed years.
+/// The routes of the archive, where school heads store and download the books of closed years.
 enum ArchiveRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         let (school, year, forms) = (RouteSubject.school(parameter: "school"), ArchiveInputs.year, ArchiveForms(database: database))

@@ -1,9 +1,9 @@
 import Foundation
 import Postgres
 
-/// How far the archive is with a school year.
+/// The archiving state of one school year, with counts of its classes.
 struct ArchivedYear: Sendable, Record {
-    /// A head's decision to destroy what had been kept long enough.
+    /// The record of a head's decision to destroy a year's books or summaries after their retention period.
     struct Removal: Sendable, Record {
         let kind: StoredVolume.Kind
         let keptThrough: Int
@@ -31,15 +31,17 @@ struct ArchivedYear: Sendable, Record {
     }
 
     let year: Int
-    /// False after an undo of the change of year: what is stored stays, and gets no editions.
+    /// Whether the year is closed; after an undone change of year its volumes stay but get no new editions.
     let isClosed: Bool
     let isSurveyed: Bool
-    /// Something was corrected that the round has not looked at.
+    /// Whether the year has corrections that the archiving job has not surveyed yet.
     let isTouched: Bool
     let askedAt: Date?
     let askedBy: String?
     let classes: Int
-    /// How many of them wait for the round, have no count of gaps, were never stored, or could not be drawn.
+    /// How many classes wait for the archiving job.
+    ///
+    /// The next three count the classes that have no count of gaps, were never stored, or failed.
     let due: Int
     let uncounted: Int
     let unstored: Int
@@ -63,7 +65,7 @@ struct ArchivedYear: Sendable, Record {
 
     var isStored: Bool { askedAt != nil && unstored == 0 }
     var isWorkedOn: Bool { isClosed && (!isSurveyed || isTouched || due > 0) }
-    /// Its gaps are known, so that a head can decide.
+    /// Whether a head may archive the year now: it is closed, not yet requested, and all its gaps are counted.
     var mayBeStored: Bool { isClosed && isSurveyed && askedAt == nil && classes > 0 && uncounted == 0 }
 
     /// The years that are closed or were stored, the latest first.
@@ -89,12 +91,12 @@ struct ArchivedYear: Sendable, Record {
             """, as: ArchivedYear.self)
     }
 
-    /// - Parameter year: nil for the latest.
+    /// Returns the archiving state of `year`, or of the latest year for nil; nil unless it is closed or archived.
     static func find(_ year: Int?, of school: UUID, in tx: borrowing Transaction) throws -> ArchivedYear? {
         try all(of: school, in: tx).first { $0.year == year ?? $0.year }
     }
 
-    /// Holds the year until the transaction ends, so that it is not stored and destroyed at once.
+    /// Locks the year until the transaction ends, so that it is not stored and destroyed at once.
     static func lock(_ year: Int, of school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("select from archive_year where school_id = \(school) and year = \(year) for update")
     }

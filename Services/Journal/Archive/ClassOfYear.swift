@@ -7,7 +7,7 @@ import Postgres
 struct ClassOfYear: Sendable {
     let record: ClassRecord
     let period: StudyPeriods.Period
-    /// Those that have a school day of the year.
+    /// The pupils' stays in the class that overlap the year, from its first school day to its last.
     let stays: [ClassStay]
 
     init(_ record: ClassRecord, _ period: StudyPeriods.Period, among stays: [ClassStay]) {
@@ -25,7 +25,7 @@ struct ClassOfYear: Sendable {
             .sorted { ($0.name, $0.id) < ($1.name, $1.id) }
     }
 
-    /// Those that have a lesson or a result in the year.
+    /// Returns the school's classes that have a lesson or a result in the year.
     static func all(of school: UUID, year: Int, today: Day, in tx: borrowing Transaction) throws -> [ClassOfYear] {
         let (records, calendar) = try (records(of: school, in: tx), SchoolCalendar.of(school: school, in: tx))
         let stays = try Directory.stays(inClasses: records.map(\.id), in: tx)
@@ -53,7 +53,7 @@ struct ClassOfYear: Sendable {
 
     // Names are left out, so that neither a wedding nor an erasure makes an edition.
 
-    /// Changes with its pupils, their results and their orders.
+    /// Returns a digest of the summary sheet's data: the class's pupils, their results and their orders.
     func summarySource(in tx: borrowing Transaction) throws -> String {
         // That all go on in the summer changes nothing.
         let places = stays.map {
@@ -72,7 +72,7 @@ struct ClassOfYear: Sendable {
             """, in: tx)
     }
 
-    /// Changes with what its book has beside the summary.
+    /// Returns a digest of the book's data beyond the summary: lessons, marks, absences, homework and releases.
     func lessonSource(in tx: borrowing Transaction) throws -> String {
         try Self.digest(
             """
@@ -100,7 +100,7 @@ struct ClassOfYear: Sendable {
             """, in: tx)
     }
 
-    /// Of a query's column `line`, in any order.
+    /// Returns a digest of the query's column `line` that does not depend on the order of the rows.
     private static func digest(_ lines: SQL, in tx: borrowing Transaction) throws -> String {
         try tx.first("select concat(count(*), ':', sum(hashtextextended(line, 0))) from (\(lines)) as lines", as: String.self) ?? ""
     }

@@ -7,8 +7,9 @@ import Postgres
 import Service
 import Web
 
-/// What is due for one class of a closed year: its gaps are counted until the year is stored; from then on it gets an edition of
-/// whatever has changed (AR-9).
+/// The archive's pending work for one class of a closed year (AR-9).
+///
+/// Until archiving is requested it counts the class's gaps; from then on it stores an edition of each changed paper.
 struct ClassWork: Sendable, Record {
     private struct Draft: Sendable {
         let kind: StoredVolume.Kind
@@ -45,7 +46,7 @@ struct ClassWork: Sendable, Record {
 
     private var isThis: SQL { "school_id = \(school) and year = \(year) and class_id = \(classID)" }
 
-    /// The next that no other copy is at. The claim of a copy that died runs out after a minute.
+    /// Claims the next due class that no other replica is working on; a dead replica's claim expires after a minute.
     static func claim(of schools: ItemFilter = .all, in tx: borrowing Transaction) throws -> ClassWork? {
         try tx.records(
             """
@@ -60,7 +61,7 @@ struct ClassWork: Sendable, Record {
         ).first
     }
 
-    /// It is tried again when its claim has run out.
+    /// Marks the class as failed; it is retried when its claim expires.
     func noteFailure(_ database: Database) async throws {
         _ = try await database.execute("update archive_class set has_failed = true where \(isThis) and done = \(done)")
     }
@@ -120,7 +121,7 @@ struct ClassWork: Sendable, Record {
         return try PaperHead(shown, visit, in: tx).paper(kind.title(of: shown.record.name.text, visit), parts, visit)
     }
 
-    /// Of two copies that have done the same work, the first one keeps it.
+    /// Stores the findings and PDFs, and returns the number of new editions; 0 if another replica was first.
     private func keep(_ found: Findings, _ files: [(draft: Draft, pdf: Data)], in tx: borrowing Transaction) throws -> Int {
         try ArchivedYear.lock(year, of: school, in: tx)
         guard try ClosedYears.of(school, in: tx)[year] != nil else { return 0 }

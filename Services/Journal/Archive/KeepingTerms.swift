@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// For how many years a school keeps its books and summaries, by its file list (AR-7).
+/// The retention periods, in years, of a school's books and summaries, from its records schedule (AR-7).
 struct KeepingTerms: Sendable, Equatable {
     static let usual = KeepingTerms(books: 5, summaries: 25)
     static let range = 1...100
@@ -16,7 +16,7 @@ struct KeepingTerms: Sendable, Equatable {
             .map { KeepingTerms(books: $0.0, summaries: $0.1) } ?? usual
     }
 
-    /// The last calendar year of keeping. A term begins on the 1 January after the school year's end.
+    /// Returns the last calendar year of retention, which counts from the 1 January after the school year's end.
     func lastYear(of kind: StoredVolume.Kind, year: Int) -> Int { year + 1 + (kind == .book ? books : summaries) }
 
     func isOver(for kind: StoredVolume.Kind, year: Int, on day: Day) -> Bool { day.year > lastYear(of: kind, year: year) }

@@ -6,7 +6,7 @@ import Spreadsheet
 import Web
 
 extension Paper {
-    /// A digest of what its parts say: two papers with the same one are the same edition.
+    /// A SHA-256 digest of the paper's text; two papers with equal digests are the same edition.
     var wording: String {
         var hash = SHA256()
         func add(_ texts: [String]) { hash.update(data: Data((texts.joined(separator: "\u{1F}") + "\u{1E}").utf8)) }
@@ -27,7 +27,7 @@ extension Paper {
         return hash.finalize().hexadecimal
     }
 
-    /// The same with the edition's number on every sheet.
+    /// Returns a copy of the paper with the edition's number on every sheet.
     func edition(_ number: Int, _ visit: Visit) -> Paper {
         Paper(
             title: title, school: school, period: "\(period), \(visit.tr("edition %@", number))", asOf: visit.today, binding: binding,
@@ -46,6 +46,6 @@ extension Paper {
 }
 
 extension SHA256Digest {
-    /// As `sha256sum` writes it.
+    /// The digest in lowercase hexadecimal, as `sha256sum` writes it.
     var hexadecimal: String { map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined() }
 }

@@ -4,7 +4,7 @@ import Tables
 
 /// A file of a ZIP that grows piece by piece, with its SHA-256.
 struct SummedFile {
-    /// As it stands in the ZIP.
+    /// The file's name in the ZIP.
     let name: String
     private let zip: ZipWriter
     private var hash: SHA256 = SHA256()

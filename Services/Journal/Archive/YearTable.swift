@@ -1,10 +1,10 @@
-/// One of the tables that say without Zvonok what a year's journal holds (AR-8, EX-6). They are in Russian, whoever takes them.
+/// A CSV table that makes a year's journal readable without Zvonok (AR-8, EX-6); in Russian for every user.
 enum YearTable: String, Sendable, CaseIterable {
     case marks, absences, results, corrections
 
     var fileName: String { "\(rawValue).csv" }
 
-    /// What a reader of the ZIP is told about it.
+    /// The table's description in the ZIP's index.
     var about: String {
         switch self {
         case .marks:

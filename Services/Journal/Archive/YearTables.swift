@@ -5,7 +5,7 @@ import Postgres
 import Tables
 import Web
 
-/// Writes a school year's marks, absences, results and corrections as CSV. Only one class's rows are in memory at a time.
+/// Writes a school year's marks, absences, results and corrections as CSV, one class in memory at a time.
 ///
 /// It reads no remark and no comment, and does not tell illness from another valid reason.
 struct YearTables {
@@ -69,7 +69,7 @@ struct YearTables {
         return files
     }
 
-    /// The school years that have a lesson or a result, in their order.
+    /// Returns the school years that have a lesson or a result, oldest first.
     static func years(of school: UUID, in tx: borrowing Transaction) throws -> [Int] {
         let calendar = try SchoolCalendar.of(school: school, in: tx)
         let journals = try journals(of: school, ClassOfYear.records(of: school, in: tx), in: tx)
@@ -79,7 +79,9 @@ struct YearTables {
         return Set(taught + graded).sorted()
     }
 
-    /// The days whose lessons are a year's. Every day is in one year; as in the books, the summer belongs to the year before it.
+    /// Returns the range of days whose lessons belong to a school year.
+    ///
+    /// Every day is in one year; as in the books, the summer belongs to the year before it.
     static func days(of year: Int, school: UUID, in tx: borrowing Transaction) throws -> ClosedRange<Day> {
         let calendar = try SchoolCalendar.of(school: school, in: tx)
         let first = firstDay(of: year, calendar)
@@ -213,7 +215,9 @@ struct YearTables {
         }
     }
 
-    /// Why a result is not the proposed one is between teacher and deputy head: only a correction's reason is given.
+    /// Returns the rows of a grade's changed results, with a reason only for corrections.
+    ///
+    /// Why a result is not the proposed one stays between teacher and deputy head.
     private func correctedResults(of grade: Int, in tx: borrowing Transaction) throws -> [Row] {
         let ends = lastDays(of: grade)
         return try tx.records(
@@ -250,8 +254,9 @@ struct YearTables {
         return ends
     }
 
-    /// The last class that a pupil had entered by a day, or in the whole year; his first if he came later.
-    /// The grade alone where his class of that year is not known.
+    /// Returns the name of the last class of `grade` that a pupil had entered by `day` (nil: in the whole year).
+    ///
+    /// If he came later, it is his first class; if his class of that year is not known, the grade's number alone.
     static func className(among stays: [Stay], grade: Int, on day: Day?) -> String {
         let own: [Stay] = stays.filter { $0.name.grade == grade }
         let end: Day = day ?? Day.range.upperBound

@@ -6,7 +6,7 @@ import Postgres
 import Tables
 import Web
 
-/// A stored year as one ZIP that is readable without Zvonok (AR-8). Its names are ASCII, which every program unpacks alike.
+/// A stored year as one ZIP, readable without Zvonok (AR-8); file names are ASCII, which every program unpacks alike.
 struct YearZip: Sendable {
     /// What `index.html` shows.
     struct Index: Encodable, Sendable {
@@ -30,7 +30,7 @@ struct YearZip: Sendable {
         let tables: [File]
     }
 
-    /// A stored file is not what it was when it was stored.
+    /// The error for a stored volume whose bytes no longer match their SHA-256.
     struct Damaged: Error {
         let volume: UUID
     }
@@ -81,7 +81,7 @@ struct YearZip: Sendable {
         return zip
     }
 
-    /// `7B` for 7 «Б», `7V` for 7 «В».
+    /// Transliterates a class's name to ASCII: `7B` for 7 «Б», `7V` for 7 «В».
     private static func latin(_ name: ClassName) -> String {
         let spelling = "A B V G D E YO ZH Z I J K L M N O P R S T U F H C CH SH SHH _ Y _ EH YU YA".split(separator: " ")
         let letters = Dictionary(zip("АБВГДЕЁЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ", spelling), uniquingKeysWith: { $1 })

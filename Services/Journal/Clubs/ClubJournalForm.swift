@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Writes down who was at a club on a day.
+/// Handles the form that saves a club's attendance, marks and topic for one day.
 struct ClubJournalForm {
     struct Fields: Inputs {
         let topic = GradebookForm.inputs.topic

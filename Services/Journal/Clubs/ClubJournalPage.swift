@@ -19,7 +19,7 @@ struct ClubJournalPage: Page {
     let isEmpty: Bool
     let topic: Field
     let before: GradebookPage.Before
-    /// Where another day is opened.
+    /// The page's own address, to which the form for choosing another day is sent.
     let address: String
     let choosing: Field
     let saving: String
@@ -30,7 +30,7 @@ struct ClubJournalPage: Page {
 
 extension ClubJournalPage {
     static let openDay = Input.day("day", .tr("Another day")).optional
-    /// The lessons shown beside the open one.
+    /// How many earlier lessons are shown beside the open one.
     private static let shown = 12
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {

@@ -3,7 +3,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Where journals of clubs are kept and read.
+/// The routes for writing and reading the journals of clubs.
 enum ClubRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let group = RouteSubject.group(parameter: "group")

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Журнал ДО»: what a child did in the second half of the day, and how (JR-08).
+/// «Журнал ДО»: a child's clubs and extra lessons, with their topics and marks (JR-08).
 struct ClubsOfChildPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let day: String
@@ -30,7 +30,7 @@ struct ClubsOfChildPage: Page {
 }
 
 extension ClubsOfChildPage {
-    /// The latest of each.
+    /// How many of each club's latest lessons are shown.
     private static let shown = 30
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -2,7 +2,7 @@ import Directory
 import Events
 import Foundation
 
-/// A whole class, a part of one, or several together: one that there is, or one that is proposed.
+/// A group of pupils, existing or proposed: a whole class, a subgroup, or several classes merged.
 struct ClassGroup: Sendable {
     let id: UUID
     let kind: GroupKind
@@ -13,7 +13,7 @@ struct ClassGroup: Sendable {
 }
 
 extension ClassGroup {
-    /// Nil for a club, course or programme, which does not change with the year.
+    /// Returns nil for a club, course or programme, which does not change with the year.
     init?(_ record: GroupRecord) {
         guard [.wholeClass, .subgroup, .merged].contains(record.kind) else { return nil }
         self.init(id: record.id, kind: record.kind, title: record.title, subject: record.subject, classIDs: record.classIDs)

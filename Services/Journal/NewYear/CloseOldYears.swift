@@ -5,7 +5,9 @@ import Logging
 import Postgres
 import Service
 
-/// Closes the years that no change of year has closed by 1 November, and older ones whose terms were brought later (YR-3).
+/// The scheduled job that closes the school years still open on 1 November (YR-3).
+///
+/// These are years that no change of year has closed, and older ones whose terms were imported later.
 struct CloseOldYears: RepeatedWork {
     static let name = "old years"
     let database: Database

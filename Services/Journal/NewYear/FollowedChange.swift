@@ -4,20 +4,20 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A school's change of year, as far as Journal has followed it.
+/// Journal's local record of a school's change of year, which Identity owns.
 struct FollowedChange: Sendable {
     let id: UUID
     let school: UUID
     /// The school year that ends.
     let year: Int
-    /// Identity's, with its epoch.
+    /// The version, combined with its epoch, of the last event consumed from Identity.
     let version: Int64
-    /// Which application stands in the tables, and the pupils' first day in their new classes; nil while none does.
+    /// How many times the change was applied, and the pupils' first day in their new classes; nil unless applied.
     let applied: (times: Int, day: Day)?
     let hasEnded: Bool
     let told: YearResultsChanged?
 
-    /// The day from which on anything belongs to the new year.
+    /// 1 July after the year that ends; from this day on everything belongs to the new year.
     var july: Day { Day(year: year + 1, month: 7, day: 1) ?? Day(daysSince1970: 0) }
 
     /// The last school day of the year that ends; nil without terms.
@@ -25,30 +25,32 @@ struct FollowedChange: Sendable {
         calendar.terms.filter { StudyPeriods.year(of: $0.starts) == year }.map(\.ends).max()
     }
 
-    /// The first school day of the next; nil without terms.
+    /// Returns the first school day of the new year; nil without terms.
     func nextFirstDay(_ calendar: SchoolCalendar) -> Day? {
         calendar.terms.map(\.starts).filter { StudyPeriods.year(of: $0) == year + 1 }.min()
     }
 
-    /// - Parameter rest: what follows the table's name.
+    /// Returns the first row of `year_change` that `rest`, the SQL after the table's name, selects.
     private static func first(_ rest: SQL, in tx: borrowing Transaction) throws -> FollowedChange? {
         try tx.records(
             "select id, school_id, year, version, application, applied_on, ended, told from year_change \(rest)", as: FollowedChange.self
         ).first
     }
 
-    /// Locked until the transaction ends.
+    /// Returns the change with this identifier, locked until the transaction ends.
     static func locked(_ id: UUID, in tx: borrowing Transaction) throws -> FollowedChange? {
         try first("where id = \(id) for update", in: tx)
     }
 
-    /// The latest that a school has applied.
+    /// Returns the school's latest change of year that is applied and has not ended.
     static func applied(at school: UUID, isLocking: Bool = false, in tx: borrowing Transaction) throws -> FollowedChange? {
         let lock: SQL = isLocking ? "for update" : ""
         return try first("where school_id = \(school) and applied_on is not null and not ended order by year desc limit 1 \(lock)", in: tx)
     }
 
-    /// Locks the school's groups and timetable, runs `body`, and tells the others what has come of it.
+    /// Locks the school's groups and timetable, runs `body`, and publishes the changed groups and class days.
+    ///
+    /// - Parameter body: returns the groups that it changed.
     func rearrange(at now: Date, in tx: borrowing Transaction, _ outbox: Outbox, _ body: () throws -> Set<UUID>) throws {
         try StudyGroups.lock(school, in: tx)
         try TimetableLine.lock(school: school, in: tx)

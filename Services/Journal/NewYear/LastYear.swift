@@ -6,26 +6,28 @@ import Postgres
 
 /// Who learned and taught in a school's classes and their groups on the last day of the year that has ended.
 struct LastYear: Sendable {
-    /// A subject as a class or group had it.
+    /// A subject taught to a class or group, with its teachers.
     struct Teaching: Sendable {
         let group: ClassGroup
         let subject: String
         let teachers: [UUID]
     }
 
-    /// The lessons of its last week.
+    /// The timetable lines in force on the year's last day.
     let week: [TimetableLine]
-    /// By the timetable, then by appointment.
+    /// The subjects and teachers that the timetable names, followed by those appointed outside it.
     let teachings: [Teaching]
-    /// By subgroup.
+    /// The pupils of each subgroup, by the subgroup's identifier.
     let members: [UUID: [UUID]]
-    /// By pupil, the class from which the change has taken him.
+    /// The class that each pupil was in before the change of year, by pupil.
     let homes: [UUID: UUID]
-    /// By class or group, and subject.
+    /// The teachers, by class or group and then by subject.
     private let taught: [UUID: [String: [UUID]]]
 
+    /// Reads last year's timetable, teachers and pupils.
+    ///
     /// - Parameters:
-    ///   - day: the first in the new classes.
+    ///   - day: the pupils' first day in their new classes.
     ///   - groups: the whole classes and the groups that are made of them.
     init(
         _ change: FollowedChange, before day: Day, _ snapshot: TimetableSnapshot, groups: [UUID: ClassGroup],
@@ -50,12 +52,12 @@ struct LastYear: Sendable {
         homes = Dictionary(stays.map { ($0.personID, $0.classID) }, uniquingKeysWith: { $1 })
     }
 
-    /// The classes from which at least a quarter of some pupils come, the one with most first.
+    /// Returns the former classes that each supplied at least a quarter of `pupils`, the largest share first.
     func sources(of pupils: [UUID]) -> [UUID] {
         let counts = Dictionary(grouping: pupils.compactMap { homes[$0] }, by: \.self).mapValues(\.count)
         return counts.filter { $0.value * 4 >= pupils.count }.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map(\.key)
     }
 
-    /// Who taught a subject to a class or group; those of the class as a whole before those of its groups.
+    /// Returns who taught a subject to a class or group; the whole class's teachers come before its groups'.
     func teachers(of subject: String, in place: UUID) -> [UUID] { taught[place]?[subject] ?? [] }
 }

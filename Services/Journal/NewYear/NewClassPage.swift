@@ -24,13 +24,13 @@ struct NewClassPage: Page {
     let address: String
     let newYear: String
     let groups: String
-    /// False before the change of year, for a class without pupils, and once it is taken.
+    /// Whether there is a proposal: false before the change of year, without pupils, and once it is accepted.
     let isProposed: Bool
     let teachers: [Field]
     /// The gradebooks that have a teacher already.
     let entered: [Entered]
     let subgroups: [Subgroup]
-    /// The subjects that have a plan.
+    /// The subjects for which a lesson plan is proposed, joined by commas.
     let plans: String
     let withoutGroups: Bool
     let withoutPlans: Bool
@@ -72,7 +72,7 @@ extension NewClassPage {
         withoutPlans = form.reader?[inputs.withoutPlans] ?? false
     }
 
-    /// `из 7 «Б»`.
+    /// Returns the text that names the former classes of a class's pupils: `из 7 «Б»`.
     static func origin(of one: NewYearProposal.NewClass, _ visit: Visit) -> String {
         one.sources.isEmpty ? visit.tr("new pupils") : visit.tr("formerly %@", one.sources.map(\.name.text).joined(separator: ", "))
     }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What Journal has left to settle after a change of year, in a line for Identity's page.
+/// A line for Identity's page that counts the classes without teachers or timetable after a change of year.
 struct NewYearLine: Page {
     static let template = "new-year/line"
     let title: String

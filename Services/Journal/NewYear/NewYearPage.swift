@@ -5,11 +5,11 @@ import Kernel
 import Postgres
 import Web
 
-/// What is proposed for each class of a new year, and the way on to its timetable (MV-11, step 8).
+/// The page of proposals for each class of a new year, with links to its timetable (MV-11, step 8).
 struct NewYearPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
-        /// `из 7 «Б» · 14 учителей · 4 подгруппы · 9 планов`.
+        /// The proposal's summary: `из 7 «Б» · 14 учителей · 4 подгруппы · 9 планов`.
         let detail: String
         let address: String
         let isTaken: Bool
@@ -20,7 +20,7 @@ struct NewYearPage: Page {
     static let template = "new-year/school"
     let title: String
     let section = "groups"
-    /// Nil until a change of year is applied.
+    /// The new school year, as `2027/2028`; nil until a change of year is applied.
     let year: String?
     let saved: String?
     let address: String
@@ -28,11 +28,11 @@ struct NewYearPage: Page {
     let nextTerms: String
     let needsTerms: Bool
     let classes: [Row]
-    /// How many classes wait; nil when all are taken.
+    /// The message that counts the classes whose proposals are not accepted yet; nil when all are.
     let waiting: String?
     /// The classes without a timetable; nil when all have one.
     let withoutWeek: String?
-    /// Where last year's week is kept; nil while no class can take it.
+    /// The address of the form that copies last year's timetable; nil while no class can use it.
     let keepWeek: String?
     let timetableFile: String
     let timetableLines: String

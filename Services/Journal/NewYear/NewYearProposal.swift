@@ -4,18 +4,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What is proposed for the classes of a new year (YR-2): subgroups with their pupils, teachers and plans. It is computed from last
-/// year whenever it is asked for, and never replaces what somebody has entered.
+/// The subgroups with their pupils, teachers and lesson plans proposed for the classes of a new year (YR-2).
+///
+/// The proposal is computed from last year on every request, and never replaces what somebody has entered.
 struct NewYearProposal: Sendable {
     /// A gradebook of the new year: a subject of a whole class or of one of its groups.
     struct Book: Sendable {
         /// Why a teacher is named.
         enum Reason: Sendable {
-            /// He teaches there already.
+            /// The teacher is already assigned to this gradebook for the new year.
             case entered
             case taughtPupils
             case taughtGrade
-            /// He has brought the fourth grade to its end, and begins with the first.
+            /// The teacher taught last year's fourth grade, and now begins with the first.
             case finishedPrimary
         }
 
@@ -23,25 +24,25 @@ struct NewYearProposal: Sendable {
         let subject: String
         /// Whether the group has to be made.
         var isNew = false
-        /// Who comes into a subgroup.
+        /// The pupils proposed for a subgroup.
         var pupils: [UUID] = []
         var teacher: (id: UUID, reason: Reason)?
         /// Last year's plan of this grade.
         var plan: UUID?
 
-        /// Its row in a form.
+        /// The identifier of the gradebook's row in a form, derived from its group and subject.
         var row: UUID { .derived(from: group.id, "book \(subject)") }
     }
 
     struct NewClass: Sendable {
         let record: ClassRecord
         let pupils: [UUID]
-        /// Where its pupils come from.
+        /// The former classes of the class's pupils.
         let sources: [ClassRecord]
         let isTaken: Bool
-        /// Whether it has lessons of the week in the new year: at least half as many as before.
+        /// Whether the class has a timetable for the new year, with at least half as many lessons as last year.
         let hasWeek: Bool
-        /// Last year's lessons at the hours that are free now.
+        /// Last year's timetable lines whose weekday and lesson number are free in the new timetable.
         let oldWeek: [TimetableLine]
     }
 
@@ -50,7 +51,7 @@ struct NewYearProposal: Sendable {
     let day: Day
     let firstDay: Day
     let hasTerms: Bool
-    /// Those that have pupils, by name.
+    /// The school's classes that have pupils, sorted by name.
     let classes: [NewClass]
     /// Who may be named as a teacher, by surname.
     let staff: [PersonRecord]
@@ -80,7 +81,7 @@ struct NewYearProposal: Sendable {
         }
     }
 
-    /// Nil while the change is not applied.
+    /// Computes the proposal; returns nil while the change of year is not applied.
     init?(_ change: FollowedChange, in tx: borrowing Transaction) throws {
         guard let day = change.applied?.day else { return nil }
         let school = change.school
@@ -120,13 +121,13 @@ struct NewYearProposal: Sendable {
         self.learners = learners.filter { ($0.until ?? firstDay) >= firstDay }
     }
 
-    /// Of the last change that a school has applied.
+    /// Returns the proposal for the last change of year that a school has applied.
     static func latest(at school: UUID, in tx: borrowing Transaction) throws -> NewYearProposal? {
         guard let change = try FollowedChange.applied(at: school, in: tx) else { return nil }
         return try NewYearProposal(change, in: tx)
     }
 
-    /// Who teaches a subject to a group in the new year, as far as that is entered.
+    /// Returns the teachers already assigned to a group's subject for the new year.
     func entered(_ group: UUID, _ subject: String) -> [UUID] {
         teachers.filter { $0.groupID == group && $0.subject == subject }.map(\.personID)
     }
@@ -146,7 +147,9 @@ struct NewYearProposal: Sendable {
         }
     }
 
-    /// What a class learns: by its new timetable, else as last year's pupils did there, else as they did in another class of the grade.
+    /// Returns a gradebook for each subject that a class learns.
+    ///
+    /// The subjects come from its new timetable, else from its last year, else from the other classes of its grade.
     private func taught(in one: NewClass) -> [Book] {
         let id = one.record.id
         var all = lines.compactMap { line in groups[line.group].map { Book(group: $0, subject: line.subject) } }
@@ -164,8 +167,9 @@ struct NewYearProposal: Sendable {
 
     private func parallel(of record: ClassRecord) -> [UUID] { records.filter { $0.name.grade == record.name.grade }.map(\.id) }
 
-    /// The subgroups in which a class's pupils were, as groups of their new class, each with the group that it continues. The class's
-    /// own groups of last year are filled again where it has some.
+    /// Returns the subgroups proposed for a new class, each with the former subgroup whose pupils it takes.
+    ///
+    /// The class's own subgroups of last year are reused where it has some.
     private func subgroups(of one: NewClass, subjects: Set<String>) -> [(book: Book, former: UUID)] {
         let sources = one.sources.map(\.id)
         let former = groups.values.filter { $0.kind == .subgroup && $0.classIDs.contains(where: sources.contains) }
@@ -206,7 +210,9 @@ struct NewYearProposal: Sendable {
         people.first(where: staffIDs.contains).map { ($0, reason) }
     }
 
-    /// With its teacher and its plan. Teachers of the primary school do not follow their pupils into the fifth grade.
+    /// Returns the gradebook with its proposed teacher and lesson plan filled in.
+    ///
+    /// Teachers of the primary school do not follow their pupils into the fifth grade.
     private func completed(_ book: Book, of one: NewClass) -> Book {
         var book = book
         let (subject, name) = (book.subject, one.record.name)

@@ -6,11 +6,11 @@ import Messaging
 import Postgres
 import Web
 
-/// Step 8 of the change of year: the pages with what is proposed, and the forms that take it. Each may be sent twice.
+/// The routes of step 8 of the change of year: the proposals' pages, and the idempotent forms that accept them.
 struct NewYearRoutes: Sendable {
-    /// Where a class departs from its proposal. A field that is not sent takes what is proposed.
+    /// The form fields that override a class's proposal; a field that is not sent keeps the proposed value.
     struct Exceptions: Inputs {
-        /// By gradebook; empty for nobody.
+        /// The teacher chosen for each gradebook; empty for nobody.
         let teacher = Input.identifier("teacher-{row}").explained(.tr("Choose a teacher of the school.")).optional
         let withoutGroups = Input.tick("without-groups")
         let withoutPlans = Input.tick("without-plans")

@@ -9,7 +9,7 @@ struct TakeProposal {
     let proposal: NewYearProposal
     private var change: FollowedChange { proposal.change }
 
-    /// Takes the gradebooks of classes that were not taken before.
+    /// Stores the proposed groups, pupils, teachers and plans of classes whose proposals were not accepted before.
     ///
     /// - Returns: the groups that changed.
     func take(_ books: [NewYearProposal.Book], of classes: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
@@ -50,7 +50,7 @@ struct TakeProposal {
         return Set(books.filter(\.isNew).map(\.group.id) + places.map(\.group) + named.map(\.group))
     }
 
-    /// A plan is copied once, however many gradebooks follow it.
+    /// Copies last year's lesson plans into the new year, each once however many gradebooks follow it.
     private func copyPlans(of books: [NewYearProposal.Book], in tx: borrowing Transaction) throws {
         let next = change.year + 1
         let uses = books.compactMap { book in
@@ -78,7 +78,7 @@ struct TakeProposal {
             """)
     }
 
-    /// Gives the classes that are taken and have no timetable last year's week, with the teachers that they have now.
+    /// Copies last year's timetable, with the new teachers, to the accepted classes that have no timetable.
     func keepWeek(in tx: borrowing Transaction) throws {
         let lines = Set(proposal.classes.filter { $0.isTaken && !$0.hasWeek }.flatMap(\.oldWeek)).sorted { $0.id < $1.id }
         let named = lines.flatMap { line in proposal.entered(line.group, line.subject).map { (line: line.id, teacher: $0) } }

@@ -7,10 +7,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Tells Identity how the year has ended, whenever that differs (MV-11, step 1).
+/// The scheduled job that publishes a year's outcome for Identity whenever it changes (MV-11, step 1).
 ///
-/// Counting is dear, so a round only reads a digest of what the count depends on. Moves of pupils are not in it; the hour is.
-/// Once the new year has a mark, only the archive is still watched.
+/// Counting is expensive, so a run first compares a digest of the count's inputs. The digest omits pupils' transfers
+/// but includes the hour. Once the new year has a mark, only the archive's state is still watched.
 struct TellYearResults: RepeatedWork {
     static let name = "year results"
     let database: Database
@@ -20,7 +20,7 @@ struct TellYearResults: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: how many changes were told about.
+    /// - Returns: how many events were published.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let stale = try await database.read { tx in
@@ -35,7 +35,7 @@ struct TellYearResults: RepeatedWork {
         }
     }
 
-    /// For `republish`.
+    /// Returns one page of the last published events, ordered by change of year, for `republish`.
     static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [YearResultsChanged] {
         try tx.rows(
             "select told from year_change where told is not null and (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)",
@@ -43,7 +43,7 @@ struct TellYearResults: RepeatedWork {
         ).map(\.value)
     }
 
-    /// Of the change `y`: whether a class has a mark after the old year's last term.
+    /// SQL condition on the `year_change` row `y`: a class has a mark after the old year's last term.
     private static let hasNewMarks: SQL = """
         exists (
             select from lesson l
@@ -67,7 +67,7 @@ struct TellYearResults: RepeatedWork {
             """
     }
 
-    /// Counts, and publishes unless the same was told last.
+    /// Counts the year's results and publishes them if they differ from the last event; returns whether it did.
     @discardableResult
     static func tell(_ id: UUID, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
         guard let change = try FollowedChange.locked(id, in: tx) else { return false }

@@ -3,13 +3,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a change of year does to Journal's tables, and its undo. The caller holds the locks of ``FollowedChange/rearrange(at:in:_:_:)``.
+/// Applies a change of year to Journal's tables, and undoes it.
 ///
-/// Groups last as classes do, so that old journals stay readable. Their pupils have left them with their class (`WhenPlacesChange`).
+/// The caller holds the locks of ``FollowedChange/rearrange(at:in:_:_:)``. Groups last as classes do, so that old
+/// journals stay readable. Their pupils have already left them with their class (`WhenPlacesChange`).
 struct TurnYear {
     let change: FollowedChange
 
-    /// Ends last year's lessons of the week and its teaching, and closes the year. What was entered for the new year stays.
+    /// Ends last year's timetable lines and teacher assignments, and closes the year; the new year's entries stay.
     ///
     /// - Returns: the groups that changed.
     func apply(on day: Day, at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
@@ -33,7 +34,7 @@ struct TurnYear {
         return Set(ended)
     }
 
-    /// Takes back an application and all that was taken from its proposals. What people have entered themselves since stays.
+    /// Undoes the change of year and all accepted proposals; what people have entered themselves since stays.
     ///
     /// - Returns: the groups that changed.
     func takeBack(of day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
@@ -46,7 +47,7 @@ struct TurnYear {
 
     private var isOfSchool: SQL { "group_id = any(array(select id from study_group where school_id = \(change.school)))" }
 
-    /// A class whose week somebody has edited or brought since keeps that week whole.
+    /// Restores last year's timetable, except for classes whose timetable was edited or imported since.
     private func restoreLines(in tx: borrowing Transaction) throws {
         let (id, school) = (change.id, change.school)
         let edited = try tx.rows(
@@ -65,7 +66,7 @@ struct TurnYear {
             """)
     }
 
-    /// A copy stays if a teacher has corrected it or chosen it himself.
+    /// Deletes the lesson plans copied for the new year, except those that a teacher has edited or chosen himself.
     private func forgetPlans(in tx: borrowing Transaction) throws {
         let (school, next) = (change.school, change.year + 1)
         let lines: SQL = "select number, section, topic, work, homework, minutes from plan_line"
@@ -92,7 +93,11 @@ struct TurnYear {
         return Set(taken + ended)
     }
 
-    /// Whoever left a group on the change's day and is in its class again is in the group again.
+    /// Removes the proposed group members, and returns to their groups the pupils who left them with the change.
+    ///
+    /// A pupil returns only if he is in the group's class again.
+    ///
+    /// - Returns: the groups that changed.
     private func restoreMembers(leftOn day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
         let taken = try tx.rows(
             "delete from study_group_member where \(isOfSchool) and taken_with_change = \(change.id) returning group_id", as: UUID.self)

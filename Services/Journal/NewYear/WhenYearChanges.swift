@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Follows a school's change of year (MV-11, MV-12): once for each application, and back again when it is undone.
+/// Consumes a school's change of year (MV-11, MV-12): applies it once each time it is applied, and reverts an undo.
 enum WhenYearChanges {
     static let hearing = Hearing(queue: "journal.years", [.each(YearChangeChanged.self) { try react(to: $0, at: Date(), in: $1, $2) }])
 

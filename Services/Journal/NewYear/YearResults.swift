@@ -4,11 +4,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// How a school year has ended for those who were in the school's classes on its last day.
+/// The outcome of a school year for the pupils who were in the school's classes on its last day.
 struct YearResults {
     /// The grades with pupils whose year is not closed; none for a year without terms, which has nothing to close.
     let openGrades: [Int]
-    /// Of the pupils with debts or missing results, by their identifiers.
+    /// The standing of each pupil who has debts or missing results, sorted by the pupil's identifier.
     let standings: [YearStanding]
 
     init(of year: Int, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction) throws {

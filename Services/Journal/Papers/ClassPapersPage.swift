@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a class teacher prints: report cards, the list of the class, and the class journal after its gaps.
+/// The page from which a class teacher prints report cards, the class list and the journal, whose gaps it lists.
 struct ClassPapersPage: Page {
     static let template = "papers/class"
     let title: String
@@ -14,14 +14,14 @@ struct ClassPapersPage: Page {
     let links: LinkRow
     /// The periods of the shown year, and the year as a whole.
     let periods: LinkRow
-    /// Nil for a school that has only one.
+    /// Links to the previous and next year; nil for a school that has only one year.
     let years: Pager?
-    /// Says that the period goes on; nil after its end or its closing.
+    /// The warning that the period is not over; nil after its end or its closing.
     let unfinished: String?
     let gaps: [BookGaps]
     let gapCount: Int
     let book: String
-    /// Says which edition the book is; nil unless its year is in the archive.
+    /// The sentence that names the book's edition; nil unless its year is in the archive.
     let stored: String?
     let reportCards: String
     let classList: String

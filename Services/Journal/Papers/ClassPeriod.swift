@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A class and the period or year of which its papers speak.
+/// A class and the period or year that its printed papers cover.
 struct ClassPeriod: Sendable {
     let plan: ClassPlan
     let periods: StudyPeriods
@@ -14,7 +14,7 @@ struct ClassPeriod: Sendable {
 
     var record: ClassRecord { plan.record }
 
-    /// The periods that it consists of: all of a year, or the one.
+    /// The periods covered: all periods of a whole year, or else the single period.
     var terms: [StudyPeriods.Period] { period.isYear && !parts.periods.isEmpty ? parts.periods : [period] }
 
     /// - Parameter key: names the period; nil or an unknown key means today's.
@@ -26,7 +26,7 @@ struct ClassPeriod: Sendable {
         parts = ResultParts(periods, year: period.year, grade: plan.record.name.grade)
     }
 
-    /// The class that the request's path names.
+    /// Reads the class that the request's path names and the period that its query names.
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
         guard let record = try Directory.schoolClass(try visit.uuid("class"), in: tx) else { throw Problem.notFound }
         let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.id, in: tx).seen {
@@ -37,7 +37,7 @@ struct ClassPeriod: Sendable {
         self.init(ClassPlan(record, timetable, today: visit.today), key: visit.query(PeriodSwitch.input), today: visit.today)
     }
 
-    /// The same as reports have it. They know who of a past year's roll was in another grade then.
+    /// Returns this class and period as a report's scope, which knows who of a past roll was in another grade then.
     func scope(_ visit: Visit, in tx: borrowing Transaction) throws -> ReportScope {
         try ReportScope(
             ReportAddress(school: record.schoolID, level: .schoolClass(record.id), year: period.year, part: period.part),
@@ -49,8 +49,9 @@ struct ClassPeriod: Sendable {
         term == parts.periods.last ?? term ? Array(parts.all.drop { $0 != term.part }) : [term.part]
     }
 
-    /// The days whose comings and goings are noted beside a name. Holidays within the year are among them; the summer, when all go on
-    /// to the next class, is not.
+    /// Returns the range of days in which a pupil's arrival or departure is noted beside his name.
+    ///
+    /// It includes holidays within the year, but not the summer, when all go on to the next class.
     func moves(in term: StudyPeriods.Period) -> (first: Day, last: Day) {
         let last = term.lastDay == parts.year.lastDay ? term.lastDay : term.ends + 1
         return (CountedDays(term, among: periods, today: today).start, min(last, today))

@@ -13,7 +13,7 @@ struct PaperHead: Sendable {
     let classTeacher: Paper.Signature
     let director: Paper.Signature
 
-    /// - Parameter isIssuedToday: whether today's staff signs, also about a past year.
+    /// - Parameter isIssuedToday: whether the current staff are named as signers even for a past year.
     init(
         school id: UUID, schoolClass: ClassRecord?, _ shown: StudyPeriods.Period, of parts: ResultParts, isIssuedToday: Bool = false,
         _ visit: Visit, in tx: borrowing Transaction
@@ -35,7 +35,9 @@ struct PaperHead: Sendable {
         try self.init(school: shown.record.schoolID, schoolClass: shown.record, shown.period, of: shown.parts, visit, in: tx)
     }
 
-    /// A period is over after its last day, or once it is closed: report cards are handed out on the last day.
+    /// Returns whether a period is still running: its last day has not passed and it is not closed.
+    ///
+    /// Closing counts because report cards are handed out on the last day.
     static func isUnfinished(_ period: StudyPeriods.Period, for schoolClass: ClassRecord?, today: Day, in tx: borrowing Transaction) throws
         -> Bool
     {
@@ -51,7 +53,7 @@ struct PaperHead: Sendable {
 }
 
 extension ResultParts {
-    /// Above a column, where the year is known: `2 четверть`, `Год`.
+    /// Returns a part's title without the year, for a column's head: `2 четверть`, `Год`.
     func columnTitle(_ part: ResultPart, _ visit: Visit) -> String {
         if case .period = part { visit.format.term(days(of: part).name) } else { title(part, visit) }
     }

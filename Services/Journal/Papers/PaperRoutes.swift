@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// Where the class journal and report cards are printed.
+/// The routes that print the class journal and report cards.
 enum PaperRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         let (schoolClass, period) = (RouteSubject.schoolClass(parameter: "class"), PeriodSwitch.input)

@@ -6,9 +6,9 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// Report cards on paper, a sheet for each pupil: the marks of a period with the results up to it, or all results of a year.
+/// Printed report cards, one per pupil: a period's marks with the results up to it, or all results of a year.
 struct ReportCards {
-    /// The cards, and whose they are for the file's name.
+    /// Finished report cards, with the name of their class or pupil for the file's name.
     struct Printed: Sendable {
         let paper: Paper
         let whose: String
@@ -23,11 +23,11 @@ struct ReportCards {
     private let parts: ResultParts
     private let period: StudyPeriods.Period
     private let head: PaperHead
-    /// What stands on a card even without a mark.
+    /// The subjects that a card lists even if they have no mark.
     private let subjects: [String]
     private let visit: Visit
 
-    /// Of those who were in the class at the period's end.
+    /// Returns the report cards of the pupils who were in the request's class at the period's end.
     static func ofClass(_ visit: Visit, in tx: borrowing Transaction) throws -> Printed {
         let shown = try ClassPeriod(visit, in: tx)
         let pupils = try Directory.childrenBySurname(try shown.scope(visit, in: tx).classes.flatMap(\.pupils), in: tx)
@@ -40,7 +40,7 @@ struct ReportCards {
             paper: cards.head.paper(visit.tr("Report card"), sheets.isEmpty ? [nobody] : sheets, visit), whose: shown.record.name.compact)
     }
 
-    /// Of the child that the request's path names, under the name of the school in which that period ended.
+    /// Returns the report card of the request's child, headed by the school in which he ended the period.
     static func ofChild(_ visit: Visit, in tx: borrowing Transaction) throws -> Printed {
         let id = try visit.uuid("child")
         let powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
@@ -83,7 +83,7 @@ struct ReportCards {
         }
     }
 
-    /// A year's marks would not fit on a sheet.
+    /// Whether a card lists single marks; those of a year with several periods would not fit on a sheet.
     private var listsMarks: Bool { !period.isYear || parts.periods.isEmpty }
 
     private var legend: Paper.Block {
@@ -111,7 +111,7 @@ struct ReportCards {
 }
 
 extension WorkMark {
-    /// Marks as paper lists them: the attempts at one work together, with its weight where that is not 1.
+    /// Returns marks as printed text: attempts at one work joined by `→`, then the weight unless it is 1 (`2→4×2`).
     static func listed(_ marks: [WorkMark], _ language: Language) -> String {
         attempts(marks).map { attempts in
             let weight = attempts.first.flatMap { $0.tenths == 10 ? nil : "×" + language.text(tenths: $0.tenths) }

@@ -4,30 +4,32 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What is written about pupils in the lessons of some gradebooks, with all that their spreads need beside it.
+/// The marks and absences of some gradebooks, with the pupils, results and teachers that their printed pages need.
 ///
-/// It reads no remark, no comment and no reason of an absence into a text (AR-4).
+/// It puts no remark, no comment and no reason of an absence into a text (AR-4).
 struct BookEntries: Sendable {
-    /// By surname: everybody who was in the class during the period, or stands on a spread.
+    /// Every pupil who was in the class during the period or appears in one of the gradebooks, sorted by surname.
     let pupils: [ChildRecord]
-    /// By lesson and pupil.
+    /// The marks and attendance, by lesson and then by pupil.
     let cells: [UUID: [UUID: LessonCells]]
-    /// Of the class, also where the pupils of other classes are listed.
+    /// The roll of the class alone, even when pupils of other classes are listed too.
     let classRoll: Roll
     let releases: Releases
     let results: [UUID: [SubjectResult]]
-    /// By lesson, what all were given beside its own homework.
+    /// The further homework tasks set for all pupils, by lesson.
     let extraHomework: [UUID: [String]]
     let teachers: TeacherNames
-    /// Of the gradebooks that follow a plan.
+    /// The progress of each gradebook that follows a lesson plan.
     let plans: [PlanProgress]
     private let groupRolls: [UUID: Roll]
-    /// Oldest first, by pupil: in the class, and in those that it learns together with.
+    /// Each pupil's stays, oldest first, in this class and in the classes that share a group with it.
     private let stays: [UUID: [ClassStay]]
     private let onlyClass: UUID?
     private let orders: PupilOrders
 
-    /// - Parameter own: the pupils of the class, for its book; nil where a group of several classes has all its pupils.
+    /// Reads the entries of the gradebooks `subjects`.
+    ///
+    /// - Parameter own: the class's pupils, for its book; nil to include all pupils of a group of several classes.
     init(_ subjects: [TaughtSubject], _ shown: ClassPeriod, only own: Set<UUID>?, in tx: borrowing Transaction) throws {
         let (schoolClass, period) = (shown.record.id, shown.period)
         let withOtherClasses = own == nil
@@ -70,18 +72,20 @@ struct BookEntries: Sendable {
         plans = try PlanProgress.of([schoolClass], timetable, days: period.starts...period.ends, today: shown.today, in: tx)
     }
 
-    /// The rolls on each of which a pupil of a gradebook stands: its group's, then the class's.
+    /// Returns the rolls that a pupil must be on to be listed in a gradebook: its group's, then the class's.
     func rolls(of subject: TaughtSubject) -> [Roll] {
         guard let own = subject.group.flatMap({ groupRolls[$0.id] }) else { return [classRoll] }
         return onlyClass == nil ? [own] : [own, classRoll]
     }
 
-    /// Whether a pupil is no longer in the class, which takes an order; a change of group takes none.
+    /// Returns whether a pupil has left the class by `day`; leaving needs an order, a change of group does not.
     func hasLeft(_ pupil: UUID, by day: Day) -> Bool {
         !(stays[pupil] ?? []).contains { $0.classID == onlyClass ?? $0.classID && day <= $0.until ?? day }
     }
 
-    /// The order behind each of a pupil's comings and goings that ``Roll/words(about:from:to:_:)`` names; nil for one without a number.
+    /// Returns the order behind each arrival and departure that ``Roll/words(about:from:to:_:)`` names.
+    ///
+    /// `paper` is nil for an order without a number.
     func orders(of pupil: UUID, from first: Day, to last: Day) -> [(isArrival: Bool, paper: SignedPaper?)] {
         var found: [(isArrival: Bool, paper: SignedPaper?)] = []
         for stay in stays[pupil] ?? [] where stay.classID == onlyClass ?? stay.classID {
@@ -93,7 +97,9 @@ struct BookEntries: Sendable {
         return found
     }
 
-    /// In whose book an entry of a common lesson stands: in that of the pupil's class on that day, or else of the one that he had left.
+    /// Returns the class whose book shows a pupil's entry in a lesson shared by several classes.
+    ///
+    /// That is the pupil's class on that day, or else the one that he had left.
     private static func home(_ stays: [ClassStay], among classes: [UUID], on day: Day) -> UUID? {
         let own = stays.filter { classes.contains($0.classID) }
         return (own.first { $0.includes(day) } ?? own.last { $0.until ?? day < day } ?? own.first)?.classID ?? classes.first

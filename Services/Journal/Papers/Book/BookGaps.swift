@@ -8,14 +8,14 @@ import Web
 struct BookGaps: Encodable, Sendable, Equatable {
     struct Link: Encodable, Sendable, Equatable {
         let title: String
-        /// Empty where the reader does not write.
+        /// The page where the gap is filled; empty if the user may not write in the gradebook.
         let address: String
     }
 
     struct Gap: Encodable, Sendable, Equatable {
         let what: String
         let count: Int
-        /// The first few of them.
+        /// Links to the first few gaps of this kind.
         let links: [Link]
         let more: String?
     }
@@ -60,7 +60,9 @@ extension BookGaps {
         return found.filter { !$0.value.isEmpty }.sorted { $0.key < $1.key }.map { BookGaps(subject: $0.key, gaps: $0.value) }
     }
 
-    /// By subject, the results that are not set: of a single period from its beginning, within a year once their period has come to its end.
+    /// Returns the missing results, by subject.
+    ///
+    /// A single period is checked from its first day; in a whole year's book, each period only from its last day.
     private static func results(_ shown: ClassPeriod, _ roll: Roll, _ visit: Visit, in tx: borrowing Transaction) throws -> [String: Gap] {
         let due = shown.period.isYear ? (shown.parts.periods + [shown.period]).filter { $0.lastDay <= visit.today } : [shown.period]
         var lacking: [String: [(period: StudyPeriods.Period, count: Int)]] = [:]

@@ -7,7 +7,7 @@ import Web
 
 /// The class journal on paper (AR-2 to AR-6): all of it as one book, or the spreads of one gradebook.
 enum ClassBook {
-    /// The caller has checked that the reader may see the class and its year.
+    /// Returns the whole class journal; the caller has checked that the user may see the class and its year.
     static func whole(_ shown: ClassPeriod, _ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let subjects = try TaughtSubject.all(of: shown, in: tx)
         let stays = try shown.scope(visit, in: tx).stays

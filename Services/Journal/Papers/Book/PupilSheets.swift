@@ -30,7 +30,9 @@ struct PupilSheets {
             signatures: [head.classTeacher])
     }
 
-    /// FM-8: they count for a result, and no lesson here has them. Nil where nobody brought any.
+    /// Returns the sheet of marks from other schools, or nil if there are none (FM-8).
+    ///
+    /// Such marks count for a result, but belong to no lesson of this book.
     private func broughtMarks(in tx: borrowing Transaction) throws -> Paper.Part? {
         let brought = try EarlierMarks.of(entries.pupils.map(\.id), from: shown.period.starts, to: shown.period.ends, in: tx)
             .filter { !$0.marks.isEmpty && !entries.classRoll.hasGone($0.personID, by: $0.day) }
@@ -71,7 +73,7 @@ struct PupilSheets {
         return part(visit.tr("Particulars of the pupils"), .portrait, firstColumns + columns, rows)
     }
 
-    /// Counts the «н» of this book. Illness is among the valid reasons, and is not named (AR-4).
+    /// Returns the sheet that counts this book's absences; illness counts as a valid reason, unnamed (AR-4).
     private func missed(in tx: borrowing Transaction) throws -> Paper.Part {
         var absences: [UUID: [AbsenceCount.Entry]] = [:]
         for lesson in subjects.flatMap(\.written) {

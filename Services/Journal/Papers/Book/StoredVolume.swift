@@ -19,7 +19,7 @@ struct StoredVolume: Sendable, Record {
     let year: Int
     let classID: UUID
     let kind: Kind
-    /// From 1.
+    /// The edition's number, counted from 1.
     let edition: Int
     let madeAt: Date
     let wording: String
@@ -36,7 +36,7 @@ struct StoredVolume: Sendable, Record {
         sha256 = try row["sha256"]
     }
 
-    /// Of one school, the earlier editions first.
+    /// Returns the school's volumes that meet `condition` (their alias is `v`), earlier editions first.
     static func all(of school: UUID, where condition: SQL, in tx: borrowing Transaction) throws -> [StoredVolume] {
         try tx.records(
             """
@@ -45,7 +45,7 @@ struct StoredVolume: Sendable, Record {
             """, as: StoredVolume.self)
     }
 
-    /// What stands for the book of a whole year; nil unless the year is closed and stored.
+    /// Returns the newest archived edition of a whole year's book; nil unless the year is closed and stored.
     static func newestBook(of shown: ClassPeriod, in tx: borrowing Transaction) throws -> StoredVolume? {
         guard shown.period.isYear, StudyPeriods.year(of: shown.today) > shown.period.year else { return nil }
         // Whoever may not read the class's former pupils does not get their book.
@@ -57,7 +57,7 @@ struct StoredVolume: Sendable, Record {
         return try all(of: shown.record.schoolID, where: condition, in: tx).last
     }
 
-    /// `2026-2027`.
+    /// Returns a school year as file names have it: `2026-2027`.
     static func span(of year: Int) -> String { "\(year)-\(year + 1)" }
 
     func content(in tx: borrowing Transaction) throws -> Data {
@@ -67,7 +67,7 @@ struct StoredVolume: Sendable, Record {
         return content
     }
 
-    /// `редакция 2 от 5 октября 2027`.
+    /// Returns the edition's number and date as text: `редакция 2 от 5 октября 2027`.
     func editionWords(_ visit: Visit) -> String {
         visit.tr("edition %@ of %@", edition, visit.format.date(visit.zone.day(of: madeAt), thisYear: 0))
     }

@@ -6,7 +6,7 @@ import Paper
 import Spreadsheet
 import Web
 
-/// The spreads of one gradebook (AR-3, AR-4): on the left pupils, dates and marks, on the right what was taught and set.
+/// The printed double pages of one gradebook (AR-3, AR-4): marks on the left, topics and homework on the right.
 struct SubjectSpreads {
     static let lessonsOfSpread = 20
 
@@ -15,7 +15,7 @@ struct SubjectSpreads {
     let shown: ClassPeriod
     let visit: Visit
 
-    /// Each period begins a spread; one without a written lesson has none.
+    /// The left and right pages; each period begins a new spread, and one without a written lesson has none.
     var parts: [Paper.Part] {
         let terms = shown.terms.filter { !subject.lessons(in: $0).isEmpty }
         return terms.flatMap { term in parts(of: term, isFirst: term == terms.first, isLast: term == terms.last) }
@@ -56,7 +56,7 @@ struct SubjectSpreads {
 
     // MARK: - The left half
 
-    /// Everybody who learned here during the period, and whoever has an entry in it.
+    /// Returns the pupils who were on the gradebook's rolls during the period or have an entry in `lessons`.
     private func pupils(of term: StudyPeriods.Period, _ lessons: [WrittenLesson]) -> [ChildRecord] {
         let last = max(term.countingDay(today: shown.today), lessons.last?.day ?? term.firstDay)
         let enrolled = entries.rolls(of: subject).map { $0.pupils(from: term.firstDay, to: last) }
@@ -94,7 +94,7 @@ struct SubjectSpreads {
         return "\(pupil.listedName)\n" + words.joined(separator: ", ")
     }
 
-    /// All works of a lesson stand in its one column, in the order in which the right half names them.
+    /// Returns a pupil's cell for a lesson: the marks of all its works, in the order of the right page.
     private func signs(of pupil: UUID, in lesson: WrittenLesson, _ rolls: [Roll]) -> String {
         let cells = entries.cells[lesson.id]?[pupil]
         let isReleased =
@@ -105,7 +105,7 @@ struct SubjectSpreads {
             .joined(separator: " ")
     }
 
-    /// Whoever left before the end got his result elsewhere, unless it was set while he was here.
+    /// Returns a pupil's result; nil if he left before the period's end, unless it was set before he left.
     private func result(of pupil: UUID, _ part: ResultPart, _ rolls: [Roll]) -> String? {
         guard let result = entries.results[pupil]?.first(where: { $0.part == part && $0.subject == subject.subject }) else { return nil }
         let day = min(shown.parts.days(of: part).countingDay(today: shown.today), visit.zone.day(of: result.at))

@@ -6,7 +6,7 @@ import Postgres
 
 /// One gradebook of a class's book: a subject as the whole class or one group learned it.
 struct TaughtSubject: Sendable {
-    /// Also one that has ended since.
+    /// The study group of a gradebook, which may have ended since.
     struct Group: Sendable, Record {
         let id: UUID
         let title: String
@@ -24,15 +24,15 @@ struct TaughtSubject: Sendable {
     let subject: String
     /// Nil for the whole class.
     let group: Group?
-    /// In their order; without those that were cancelled or gave way to another subject.
+    /// The recorded lessons in order of time, without those that were cancelled or gave way to another subject.
     private(set) var written: [WrittenLesson] = []
     /// The lessons before today about which nothing is written.
     private(set) var unwritten: [LessonKey] = []
     /// How many lessons the timetable had before any day's change.
     private(set) var timetabled = 0
-    /// Whom the timetable names, by day.
+    /// The teachers whom the timetable names, by day.
     private var teachers: [Day: [UUID]] = [:]
-    /// By lesson, who held it in another's place.
+    /// The substitute teachers, by lesson.
     private(set) var substitutes: [UUID: [UUID]] = [:]
 
     private init(subject: String, group: Group?) {
@@ -40,14 +40,14 @@ struct TaughtSubject: Sendable {
         self.group = group
     }
 
-    /// `Английский язык, 1 группа`.
+    /// The subject with the group's title: `Английский язык, 1 группа`.
     var title: String { [subject, group?.title].compactMap(\.self).joined(separator: ", ") }
 
     var everybodyWhoTaught: Set<UUID> { Set(teachers.values.joined()).union(substitutes.values.joined()) }
 
     func lessons(in term: StudyPeriods.Period) -> [WrittenLesson] { written.filter { term.starts <= $0.day && $0.day <= term.ends } }
 
-    /// In the order in which they began.
+    /// Returns the teachers whom the timetable names in `term`, in the order of their first lessons.
     func teachers(in term: StudyPeriods.Period) -> [UUID] {
         teachers.filter { term.starts <= $0.key && $0.key <= term.ends }.sorted { $0.key < $1.key }.flatMap(\.value)
             .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
@@ -60,7 +60,7 @@ extension TaughtSubject {
         let group: UUID?
     }
 
-    /// By subject and group.
+    /// Returns the class's gradebooks of the period, sorted by subject and group.
     static func all(of shown: ClassPeriod, in tx: borrowing Transaction) throws -> [TaughtSubject] {
         let (schoolClass, timetable, period) = (shown.record.id, shown.plan.timetable, shown.period)
         let begin = timetable.calendar.notBeforeHorizon(period.starts)
@@ -108,7 +108,9 @@ extension TaughtSubject {
         }
     }
 
-    /// Those without a mark or an absence. A list may have brought some for a lesson that was not held, and the book loses none.
+    /// Returns those of `lessons` that have no mark and no absence.
+    ///
+    /// An import may have added entries to a lesson that was not held, and the book must not lose them.
     private static func empty(_ lessons: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
         let cells = try LessonCells.of(lessons, in: tx)
         return Set(

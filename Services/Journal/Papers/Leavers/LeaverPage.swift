@@ -9,11 +9,11 @@ import Web
 struct LeaverPage: Page {
     struct FormerSchool: Encodable, Sendable, Equatable {
         let name: String
-        /// When he learned there, and by which order he left.
+        /// The text that gives the pupil's time of study at the school and the order of leaving.
         let facts: String
-        /// Says that the order has no number yet.
+        /// The warning that the order has no number yet; nil once it has one.
         let waiting: String?
-        /// He was there before the school's records began.
+        /// Whether the pupil's first day is unknown, because he came before the school's records began.
         let isUndated: Bool
         let statement: String
         let certificate: String
@@ -25,12 +25,12 @@ struct LeaverPage: Page {
     let name: String
     let back: ReportLink
     let schools: [FormerSchool]
-    /// What the reader has to know about signature and seal.
+    /// The note to the user on how the papers are signed and sealed.
     let advice: String
 }
 
 extension LeaverPage {
-    /// - Parameter school: whose staff reads it; nil for the family.
+    /// - Parameter school: the school whose staff views the page; nil when the family does.
     init(_ leaver: Leaver, school: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
         let id = leaver.child.id
         let records = try Directory.schools(leaver.leavings.map(\.schoolID), in: tx)

@@ -7,7 +7,7 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// What a school gives a pupil who leaves. It holds only what this school has given him.
+/// The statement of marks and certificate of study of a leaving pupil, with only this school's marks and results.
 struct LeaverPapers: Sendable {
     private struct Given: Sendable, Record {
         let year: Int
@@ -24,16 +24,16 @@ struct LeaverPapers: Sendable {
 
     let child: ChildRecord
     let leaving: Leaving
-    /// The year in or after which he leaves.
+    /// The parts of the school year in or after which the pupil leaves.
     let parts: ResultParts
     private let className: ClassName?
     private let birthday: Day?
     private let head: PaperHead
     private let rules: AssessmentRules
     private let marks: [WorkMark]
-    /// Of that year and those before it.
+    /// The pupil's results at this school, of the year of leaving and earlier years.
     private let results: [Given]
-    /// What he learned in that year, with or without marks.
+    /// The pupil's subjects in the year of leaving, with or without marks.
     private let subjects: [String]
 
     init(_ leaver: Leaver, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -65,7 +65,7 @@ struct LeaverPapers: Sendable {
         rules = try AssessmentRules.of(school: school, in: tx)
     }
 
-    /// «Выписка»: the marks of his last year, period by period, with its results so far (MV-5).
+    /// Returns the statement («Выписка»): the last year's marks, period by period, and its results so far (MV-5).
     func statement(_ visit: Visit) -> Paper {
         var blocks = particulars(visit)
         let terms = (parts.periods.isEmpty ? [parts.year] : parts.periods).filter { term in
@@ -95,7 +95,7 @@ struct LeaverPapers: Sendable {
         return paper(visit.tr("Statement of marks"), blocks, visit)
     }
 
-    /// «Справка об обучении» (MV-6): beside his last year it has the results of each earlier one here.
+    /// Returns the certificate of study («Справка об обучении»), with the results of every year at this school (MV-6).
     func certificate(_ issue: StudyCertificate, _ visit: Visit) -> Paper {
         var blocks: [Paper.Block] = [.fact(visit.tr("Date of issue"), .day(issue.issuedOn))] + particulars(visit)
         let earlier = Set(results.filter { $0.part == ResultPart.year.key || $0.part == ResultPart.final.key }.map(\.year))
@@ -124,7 +124,7 @@ struct LeaverPapers: Sendable {
         .mark(results.first { $0.year == year ?? parts.year.year && $0.subject == subject && $0.part == part.key }?.value)
     }
 
-    /// Subjects by results: one column for each earlier year, and one for each part of the last.
+    /// Returns the table of results: a row per subject, a column per earlier year and per part of the last year.
     private func table(earlierYears: [Int], _ visit: Visit) -> Paper.Table {
         let before = results.filter { earlierYears.contains($0.year) }
         let isTurned = earlierYears.count > 3
@@ -145,6 +145,6 @@ struct LeaverPapers: Sendable {
         return Paper.Table(columns: columns, rows: rows)
     }
 
-    /// Behaviour is no subject.
+    /// Returns the subjects sorted and without duplicates, leaving out behaviour, which is no subject.
     private static func sorted(_ subjects: [String]) -> [String] { Set(subjects).subtracting([Behaviour.subject]).sorted() }
 }

@@ -51,7 +51,7 @@ struct LeaverRoutes: Sendable {
         return try await ReportCards.Printed(paper: papers.statement(visit), whose: papers.child.listedName).answer(visit)
     }
 
-    /// Whoever prints it first, school or family, gives it its number.
+    /// Responds with the certificate of study, which gets its number when school or family first prints it.
     private func certificate(_ visit: Visit, isFamily: Bool) async throws -> Answer {
         let papers = try await papers(visit, isFamily: isFamily)
         let issue = try await database.transaction { tx in

@@ -7,22 +7,22 @@ import Web
 
 /// A pupil's leaving of one school, past or ordered.
 struct Leaving: Sendable, Equatable {
-    /// In this school, oldest first; not empty.
+    /// The pupil's stays in this school's classes, oldest first; never empty.
     let stays: [ClassStay]
-    /// The last of them.
+    /// The last of `stays`.
     let stay: ClassStay
     let lastDay: Day
-    /// Nil where he left before the school kept orders here.
+    /// The order of leaving; nil if the pupil left before the school recorded its orders in Zvonok.
     let order: PupilOrder?
     let fileNumber: String?
 
     var schoolID: UUID { stay.schoolID }
 
-    /// Nil for somebody who never learned in the school, or learns there without an order to leave.
+    /// Returns nil for a pupil who never learned in the school, or learns there without an order to leave.
     ///
     /// - Parameters:
-    ///   - all: his stays in any school, oldest first.
-    ///   - lines: his orders of any school, oldest first.
+    ///   - all: the pupil's stays in any school, oldest first.
+    ///   - lines: the pupil's orders of any school, oldest first.
     init?(school: UUID, stays all: [ClassStay], orders lines: [PupilOrder]) {
         let (stays, own) = (all.filter { $0.schoolID == school }, lines.filter { $0.schoolID == school })
         guard let stay = stays.last else { return nil }
@@ -38,14 +38,16 @@ struct Leaving: Sendable, Equatable {
         fileNumber = order?.fileNumber ?? own.compactMap(\.fileNumber).last
     }
 
-    /// Of every school that he has left, the latest first.
+    /// Returns a pupil's leaving of each school that he has left or is ordered to leave, the latest first.
     static func all(of pupil: UUID, in tx: borrowing Transaction) throws -> [Leaving] {
         let (stays, orders) = try (Directory.stays(ofPupils: [pupil], in: tx), PupilOrders.lines(of: [pupil], in: tx))
         return Set(stays.map(\.schoolID)).sorted().compactMap { Leaving(school: $0, stays: stays, orders: orders) }
             .sorted { $0.lastDay > $1.lastDay }
     }
 
-    /// The times that he spent in the school without a break: `с 01.09.2020 по 26.12.2026`. An unknown first day is written by hand.
+    /// Returns the pupil's unbroken spans in the school as text: `с 01.09.2020 по 26.12.2026`.
+    ///
+    /// An unknown first day is a blank to fill in by hand.
     func times(_ visit: Visit) -> String {
         var spans: [(from: Day?, until: Day)] = []
         for stay in stays {
@@ -61,16 +63,16 @@ struct Leaving: Sendable, Equatable {
     }
 }
 
-/// Whose papers a request asks for, once it is known that the reader may have them.
+/// The pupil whose leaving papers a request asks for, with the leavings that the user may see.
 struct Leaver: Sendable {
     /// Which school's papers a family wants.
     static let schoolInput = Input.identifier("school")
 
     let child: ChildRecord
-    /// The latest first. A school has only its own.
+    /// The pupil's leavings, the latest first; a school's staff get only the one from their school.
     let leavings: [Leaving]
 
-    /// The pupil of the path, if he learns or has learned in the path's school.
+    /// Returns the pupil named in the request's path; throws unless he learns or has learned in the path's school.
     static func ofSchool(_ visit: Visit, in tx: borrowing Transaction) throws -> Leaver {
         let (school, id) = try (visit.uuid("school"), visit.uuid("pupil"))
         let stays = try Directory.stays(ofPupils: [id], in: tx)
@@ -81,7 +83,9 @@ struct Leaver: Sendable {
         return Leaver(child: child, leavings: try Leaving.all(of: id, in: tx).filter { $0.schoolID == school })
     }
 
-    /// The child of the path. Staff who may read his marks get no papers here: those of a former school are not theirs.
+    /// Returns the child named in the request's path, with leavings only for the child himself and his family.
+    ///
+    /// Staff who may read his marks get none here: the papers of a former school are not theirs.
     static func ofFamily(_ visit: Visit, in tx: borrowing Transaction) throws -> Leaver {
         let (id, viewer) = (try visit.uuid("child"), visit.viewer)
         let own = viewer.isPupil ? [viewer.personID] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx).map(\.id)

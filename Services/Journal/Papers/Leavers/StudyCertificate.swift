@@ -7,9 +7,9 @@ struct StudyCertificate: Sendable, Equatable {
     let number: Int
     let issuedOn: Day
 
-    /// The pupil's own; where he has none yet, the next one.
+    /// Returns the pupil's certificate of this school and year, issuing the next number if he has none.
     ///
-    /// - Parameter isKept: false only looks which it would be.
+    /// - Parameter isKept: whether a new number is stored; false only previews it.
     static func issue(to pupil: UUID, school: UUID, year: Int, on day: Day, isKept: Bool, in tx: borrowing Transaction) throws
         -> StudyCertificate
     {
