@@ -4,11 +4,11 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A teacher was reminded of what his gradebooks lack in a period of the school. While it stands he is not reminded again.
+/// A reminder to a teacher of what his gradebooks lack in a period; while it is active he gets no second one.
 struct GradebookReminder: Sendable, Equatable {
-    /// For so many days after its period, or after it was sent, a reminder stands at most.
+    /// How many days a reminder stays active at most, from its period's end or its sending, whichever is later.
     private static let lastingDays = 30
-    /// What others do about it, and what time does, is noticed within so many seconds.
+    /// Seconds between recounts of a reminder, which notice other people's changes and the passing of time.
     static let recount: TimeInterval = 900
 
     let teacherID: UUID
@@ -26,9 +26,9 @@ struct GradebookReminder: Sendable, Equatable {
         return Dictionary(all.map { ($0.teacherID, $0) }) { $1 }
     }
 
-    /// Reminds those for whom none stands.
+    /// Stores and publishes a reminder for each teacher in `late` who has no active one for the period.
     ///
-    /// - Returns: how many they are.
+    /// - Returns: how many teachers were reminded.
     static func send(
         _ late: [UUID: JournalKeeping.Due], school: UUID, _ period: StudyPeriods.Period, by sender: UUID, at now: Date, today: Day,
         in tx: borrowing Transaction, outbox: Outbox
@@ -49,7 +49,7 @@ struct GradebookReminder: Sendable, Equatable {
         return ids.count
     }
 
-    /// Has the next round count a school's reminders again.
+    /// Marks a school's active reminders as stale, so that the next run of `ReminderRound` recounts them.
     static func recheck(school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             "insert into stale_reminder (reminder_id) select id from gradebook_reminder where school_id = \(school) and not ended")

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// How the gradebooks of some classes are kept in a period, teacher by teacher.
+/// How complete the gradebooks of some classes are in a period, for each teacher.
 struct JournalKeeping: Sendable {
     /// Pupils with few marks are counted from so many days before a period ends.
     static let daysForFewMarks = 14
@@ -26,7 +26,7 @@ struct JournalKeeping: Sendable {
         }
     }
 
-    /// How much a teacher is to write now, and still may.
+    /// The counts of missing entries that a teacher has to write now and is still allowed to.
     struct Due: Sendable, Equatable {
         var results = 0
         var marks = 0
@@ -45,7 +45,7 @@ struct JournalKeeping: Sendable {
             }
         }
 
-        /// Each kind that is due, with the way to its list.
+        /// Returns a link to the list of each kind of gap that is due.
         func links(_ visit: Visit, address: (KeepingList) -> String) -> [ReportLink] {
             Gap.allCases.filter { self[$0] > 0 }.map { ReportLink($0.words(self[$0], visit), address(KeepingList(due: $0))) }
         }
@@ -57,14 +57,14 @@ struct JournalKeeping: Sendable {
         let count: Int
     }
 
-    /// All that is counted for one teacher, or for what nobody teaches.
+    /// The lessons, gradebooks and gaps of one teacher, or those that have no teacher.
     struct Account: Sendable {
         var lessons: [KeptLesson] = []
         var gradebooks: [(book: SchoolGradebooks.Gradebook, pupils: Int, marks: Int)] = []
         var fewMarks: [FewMarks] = []
         var due = Due()
 
-        /// In hundredths; nil without pupils who get marks.
+        /// The average number of marks per pupil, in hundredths; nil without pupils who get marks.
         var marksPerPupil: Int? {
             JournalKeeping.perPupil(gradebooks.reduce(0) { $0 + $1.marks }, gradebooks.reduce(0) { $0 + $1.pupils })
         }
@@ -82,17 +82,19 @@ struct JournalKeeping: Sendable {
     let gradebooks: SchoolGradebooks
     let rules: AssessmentRules
     private(set) var teachers: [UUID: Account] = [:]
-    /// By teacher, only the lines that his ``Due`` counts.
+    /// Each teacher's account reduced to the entries that his ``Due`` counts.
     private(set) var undone: [UUID: Account] = [:]
     /// When the period was closed for the last of these classes; nil while it is open for one.
     private(set) var closedAt: Date?
     private(set) var nobody = Account()
-    /// What two teachers share is here once. Nothing is due in it.
+    /// The account of all lessons and gradebooks, counting shared ones once; its `due` is empty.
     private(set) var whole = Account()
 
     static func perPupil(_ marks: Int, _ pupils: Int) -> Int? { pupils == 0 ? nil : (marks * 200 + pupils) / (2 * pupils) }
 
-    /// - Parameter only: the teachers who are asked about; nil for all. Other accounts are then incomplete.
+    /// Counts the lessons, marks and gaps of the gradebooks.
+    ///
+    /// - Parameter only: the teachers of interest, nil for all; the accounts of others are then incomplete.
     init(
         _ gradebooks: SchoolGradebooks, only: Set<UUID>? = nil, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
     ) throws {
@@ -121,7 +123,7 @@ struct JournalKeeping: Sendable {
         }
     }
 
-    /// Of some teachers in a period of the school, wherever they teach; nil where they have no class.
+    /// Returns the counts for the teachers `asked`, over all their classes in a period; nil if they have no class.
     static func of(
         _ asked: Set<UUID>, in period: StudyPeriods.Period, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
     ) throws -> JournalKeeping? {
@@ -133,7 +135,7 @@ struct JournalKeeping: Sendable {
             SchoolGradebooks(timetable, spans, in: period, today: today, in: tx), only: asked, timetable, today: today, in: tx)
     }
 
-    /// The classes for which some teachers may have to answer in a period.
+    /// Returns the classes in which the teachers `asked` have lessons in the year so far, or an appointment.
     static func classes(
         of asked: Set<UUID>, in period: StudyPeriods.Period, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
     ) throws -> Set<UUID> {
@@ -146,7 +148,7 @@ struct JournalKeeping: Sendable {
         return Set(groups.flatMap(timetable.classes(of:)))
     }
 
-    /// Who of the school's teachers has something due.
+    /// Returns what is due, by teacher, for the school's current staff who are behind.
     func late(in tx: borrowing Transaction) throws -> [UUID: Due] {
         let behind = teachers.mapValues(\.due).filter { !$0.value.isEmpty }
         guard !behind.isEmpty, let school = gradebooks.classes.first?.schoolID else { return [:] }
@@ -179,7 +181,9 @@ struct JournalKeeping: Sendable {
         }
     }
 
-    /// - Parameter held: how many lessons it has had.
+    /// Adds a gradebook to the accounts of its teachers.
+    ///
+    /// - Parameter held: how many lessons the gradebook has had.
     private mutating func add(_ book: SchoolGradebooks.Gradebook, _ counts: MarkCounts, held: Int, _ locks: OpenParts, today: Day) {
         var (pupils, marks, few, fewDue) = (0, 0, [FewMarks](), [FewMarks]())
         var awaited = book
@@ -219,7 +223,7 @@ private struct OpenParts {
     private let locks: SchoolLocks
     private let spans: [UUID: SchoolGradebooks.Span]
     private let rules: AssessmentRules
-    /// By grade.
+    /// The study periods, by grade.
     private let periods: [Int: StudyPeriods]
     private let today: Day
 
@@ -247,7 +251,7 @@ private struct OpenParts {
         return !hasAged || locks.isOpened(lesson.record, year: period.year, period.part)
     }
 
-    /// Whether it is time for its period marks, and teachers may set them.
+    /// Returns whether a class's period marks are due and teachers may set them now.
     func awaitsResults(_ span: SchoolGradebooks.Span) -> Bool {
         guard let part = span.part, !part.isForHeads, isOpen(span), today + JournalKeeping.daysForResults >= span.days.lastDay
         else { return false }

@@ -4,9 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// The list behind a figure of ``KeepingReport``. Each line leads to where it is mended.
+/// The detailed list behind a figure of ``KeepingReport``; each line links to where the gap is filled.
 struct KeepingList: Sendable, Equatable {
-    /// In the order of the report's columns. Those that are gaps have the gap's name.
+    /// The kinds of list, in the order of the report's columns; a list of gaps has the raw value of its `Gap`.
     enum Kind: String, CaseIterable, Sendable {
         case results, topics, homework, marks, gradebooks, late, held
 
@@ -23,15 +23,15 @@ struct KeepingList: Sendable, Equatable {
         }
     }
 
-    /// A page shows so many lines; its files have all.
+    /// The maximum number of lines on a page; PDF and XLSX files have all.
     private static let longest = 400
 
-    /// Which of the lines it has, as the end of its key says.
+    /// Which lines the list includes; the raw value is the suffix of its key.
     enum Share: String, CaseIterable, Sendable {
         case all = ""
-        /// What nobody teaches.
+        /// Only the lessons and gradebooks that have no teacher.
         case nobody = "-nobody"
-        /// What one teacher is to write now.
+        /// Only the entries that one teacher has to write now.
         case due = "-due"
     }
 
@@ -83,7 +83,7 @@ struct KeepingList: Sendable, Equatable {
         }
     }
 
-    /// A table whose second column names the teachers, unless it is about one.
+    /// Returns a table with the teachers inserted as its second column, unless the report is about one teacher.
     private static func table(
         _ columns: [ReportColumn], _ rows: [(teachers: Set<UUID>, cells: [ReportCell])], _ scope: ReportScope, _ visit: Visit
     ) -> ReportTable {
@@ -93,7 +93,7 @@ struct KeepingList: Sendable, Equatable {
             rows: rows.map { ReportRow([$0.cells[0], .staff($0.teachers.sorted())] + $0.cells.dropFirst()) })
     }
 
-    /// A teacher is not led into a gradebook that is his no more.
+    /// Returns whether the list links to a gradebook; a teacher gets no link to one that is no longer his.
     private static func opens(_ book: SchoolGradebooks.Gradebook, _ keeping: JournalKeeping, _ scope: ReportScope) -> Bool {
         guard scope.level == .own, !scope.isHead, let teacher = scope.filter.teacher else { return true }
         return keeping.gradebooks.teachers(of: book.subject, to: book.groupID).contains(teacher)
@@ -158,7 +158,7 @@ struct KeepingList: Sendable, Equatable {
         return table(columns, rows, scope, visit)
     }
 
-    /// Every gradebook with its marks.
+    /// Returns the table of an account's gradebooks with their counts of pupils, marks and missing results.
     static func gradebooks(_ account: JournalKeeping.Account, _ keeping: JournalKeeping, _ scope: ReportScope, _ visit: Visit)
         -> ReportTable
     {

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Контроль ведения журнала»: teacher by teacher, or the gradebooks of one.
+/// «Контроль ведения журнала»: the report of gaps in gradebooks, by teacher or for one teacher's gradebooks.
 enum KeepingReport: SchoolReport {
     static let key = "keeping"
     static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
@@ -17,7 +17,7 @@ enum KeepingReport: SchoolReport {
         address.level == .own || address.filter.list != nil ? nil : self.address(address)
     }
 
-    /// The page on which teachers are reminded.
+    /// Returns the address of the page on which teachers are reminded.
     static func address(_ at: ReportAddress, reminded: Int? = nil) -> String {
         let grade: Int? = if case .parallel(let grade) = at.level { grade } else { nil }
         let query: TeacherAddress.Query = [
@@ -42,7 +42,9 @@ enum KeepingReport: SchoolReport {
         return try JournalKeeping(gradebooks, only: only, scope.timetable, today: scope.today, in: tx)
     }
 
-    /// Reminders are about the school's periods: a half-year is reminded of with the quarter beside which it ends.
+    /// Returns the school-wide period under which a scope's reminders are stored.
+    ///
+    /// For a half-year it is the quarter that ends with it.
     static func schoolPeriod(_ scope: ReportScope) -> StudyPeriods.Period? {
         let address = scope.address(at: .school)
         return StudyPeriods(scope.timetable.calendar, grade: nil, today: scope.today).all.first {
@@ -87,7 +89,7 @@ enum KeepingReport: SchoolReport {
         return ReportBody(parts: [part])
     }
 
-    /// Those who have most to do first, then by name.
+    /// Returns the table with a row for each teacher, sorted by the most entries due and then by name.
     private static func byTeacher(_ keeping: JournalKeeping, _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws
         -> ReportTable
     {
@@ -109,7 +111,7 @@ enum KeepingReport: SchoolReport {
             columns: [ReportColumn(visit.tr("Teacher"))] + columns + [ReportColumn(visit.tr("Reminded"), .figure)], rows: rows)
     }
 
-    /// One for each kind of list; what is due stands out.
+    /// Returns an account's cells, one for each kind of list, highlighted where something is due.
     private static func cells(_ account: JournalKeeping.Account, teacher: UUID? = nil, isOfNobody: Bool = false, _ scope: ReportScope)
         -> [ReportCell]
     {

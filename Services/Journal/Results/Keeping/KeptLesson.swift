@@ -6,22 +6,22 @@ import Web
 
 /// A lesson of a day that is over, with who held it and what its entry lacks.
 struct KeptLesson: Sendable {
-    /// The topic is late after so many days, which carry a Friday's lesson to Monday.
+    /// How many days after a lesson its topic may be written without being late; enough from Friday to Monday.
     static let daysForTopic = 3
-    /// And the first mark after so many, in which essays are read.
+    /// How many days after a lesson its first mark may be given without being late; enough to read essays.
     static let daysForMarks = 10
 
     let record: ClassRecord
     let day: Day
     let slot: SchoolTimetable.Slot
-    /// None where it had no teacher, or he was absent and nobody took it over.
+    /// The lesson's teachers; empty if it had none, or he was absent and nobody substituted.
     let teachers: Set<UUID>
     let lacksTopic: Bool
     let lacksHomework: Bool
     /// The days on which its topic and its first mark were written, where that was late.
     let lateTopic: Day?
     let lateMarks: Day?
-    /// False once it is closed to teachers, with its period or by its age.
+    /// Whether teachers may still edit the lesson; false once its period or its age has closed it.
     var isOpen = true
 
     var groupID: UUID { slot.part?.id ?? record.id }
@@ -30,11 +30,11 @@ struct KeptLesson: Sendable {
         "\(Learners.title(slot.part?.classIDs.count ?? 1 == 1 ? record.name : nil, part: slot.part?.title)) \(slot.subject)"
     }
     var address: String { TeacherAddress.gradebook(record.id, slot.subject, day, slot.number, group: slot.part?.id) }
-    /// Where a substitute writes it.
+    /// The address at which a substitute teacher records the lesson; nil for an unchanged lesson.
     var substituteAddress: String? { slot.change.map { Routes.address("/journal/lessons/{lesson}", $0.heldID) } }
 }
 
-/// What is written about the lessons of some classes.
+/// The recorded lessons of some classes: whether each has a topic and homework, and which entries were late.
 struct LessonWritings: Sendable {
     fileprivate struct Hour: Hashable {
         /// The group, or the class as a whole.
@@ -101,7 +101,7 @@ struct LessonWritings: Sendable {
         written = Dictionary(grouping: rows, by: \.hour)
     }
 
-    /// The lessons that the classes held before today, by class, day and hour. What several of them had together is there once.
+    /// Returns the lessons held before today, ordered by class, day and hour; a shared lesson appears once.
     func lessons(
         of gradebooks: SchoolGradebooks, subjects: [String]?, _ timetable: SchoolTimetable, _ absences: [AbsentTeacher], _ zone: SchoolZone,
         today: Day
@@ -141,7 +141,9 @@ struct LessonWritings: Sendable {
         let writing: Writing?
     }
 
-    /// Nil where another lesson is written in its hour: that one was held, whatever the timetable says now.
+    /// Returns a slot's lesson with its entry; nil if another lesson is recorded in that hour.
+    ///
+    /// The recorded lesson was the one held, whatever the timetable says now.
     private func held(_ slot: SchoolTimetable.Slot, of schoolClass: UUID, on day: Day, _ timetable: SchoolTimetable) -> Held? {
         let hour = Hour(group: slot.part?.id ?? schoolClass, day: day, number: slot.number)
         let writing = written[hour]?.first { $0.subject == slot.subject }
@@ -151,7 +153,7 @@ struct LessonWritings: Sendable {
         return isTaken ? nil : Held(hour: hour, slot: slot, writing: nil)
     }
 
-    /// The lessons that should have set homework and did not. A gradebook's lessons of one day set it once, in the last of them.
+    /// Returns the lessons that should have set homework and did not; of a gradebook's day only the last lesson counts.
     private static func withoutHomework(_ held: [Held], grade: Int, _ holidays: [SchoolCalendar.Holidays]) -> Set<Hour> {
         guard grade > 1 else { return [] }
         var found: Set<Hour> = []

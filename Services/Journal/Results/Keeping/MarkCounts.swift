@@ -5,13 +5,15 @@ import Postgres
 
 /// How many marks the pupils of some classes have in a period, counted as a proposal counts them (FM-3).
 struct MarkCounts: Sendable {
-    /// By subject and pupil.
+    /// The number of marks, by subject and then by pupil.
     private var counts: [String: [UUID: Int]] = [:]
-    /// By subject, who needs no marks: he is released from it, or his result says that he is not assessed.
+    /// The pupils who need no marks, by subject: those released from it, or whose result is «not assessed».
     private var excused: [String: Set<UUID>] = [:]
 
+    /// Counts the marks of the pupils of `spans`.
+    ///
     /// - Parameters:
-    ///   - subjects: nil for all.
+    ///   - subjects: the subjects to count; nil for all.
     ///   - weightless: the works whose marks do not count.
     init(
         _ spans: [SchoolGradebooks.Span], subjects: [String]?, weightless: [(lesson: UUID, place: Int)], today: Day,
@@ -50,7 +52,7 @@ struct MarkCounts: Sendable {
         }
     }
 
-    /// Nil for a pupil who needs none.
+    /// Returns a pupil's number of marks in a subject; nil if he needs none.
     func count(of pupil: UUID, in subject: String) -> Int? {
         excused[subject]?.contains(pupil) == true ? nil : counts[subject]?[pupil] ?? 0
     }

@@ -10,7 +10,7 @@ struct OwnDue: Encodable, Sendable, Equatable {
     let deadline: String?
     let gaps: [ReportLink]
 
-    /// Only the schools at which something is due.
+    /// Returns what the user has left to write, for each of his schools where something is due.
     static func all(_ visit: Visit, in tx: borrowing Transaction) throws -> [OwnDue] {
         let (teacher, today) = (visit.viewer.personID, visit.today)
         let schools = try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).sorted()

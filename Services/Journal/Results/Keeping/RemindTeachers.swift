@@ -5,7 +5,9 @@ import Messaging
 import Postgres
 import Web
 
-/// One press reminds a teacher, or all who are behind in the classes of a report. The reminder covers all his gradebooks at the school.
+/// Handles the button that reminds one teacher, or all who are behind in the classes of a report.
+///
+/// A reminder covers all of the teacher's gradebooks at the school.
 struct RemindTeachers {
     struct Query: Inputs {
         let whom = Input.identifier("whom")
@@ -13,7 +15,7 @@ struct RemindTeachers {
     }
 
     static let query = Query()
-    /// How many a press has reminded.
+    /// The query parameter that says how many teachers were just reminded.
     static let reminded = Input.whole("reminded", in: 0...100_000)
     private static let reminder = Input.identifier("id")
 
@@ -31,7 +33,7 @@ struct RemindTeachers {
         book.get("/journal/reminder", .enterLessons, about: .anySchool, inputs: reminder) { try await form.follow($0) }
     }
 
-    /// - Parameter teacher: nil for all who are behind.
+    /// Returns the address of the form that reminds `teacher`, or for nil all teachers who are behind.
     static func address(_ scope: ReportScope, teacher: UUID?) -> String {
         let grade: Int? = if case .parallel(let grade) = scope.level { grade } else { nil }
         let query: TeacherAddress.Query = [

@@ -5,15 +5,15 @@ import Kernel
 import Postgres
 import Web
 
-/// A school's gradebooks of a period, each with who answers for it and how far its period marks are set.
+/// A school's gradebooks of a period, each with its responsible teachers and the progress of its period marks.
 ///
-/// The head's first page, the page of periods and the report on how journals are kept all count by it.
+/// The head's first page, the page of periods and `KeepingReport` all take their counts from it.
 struct SchoolGradebooks: Sendable {
     enum Progress: String, Sendable {
         case complete, partial, empty
-        /// Nobody waits for period marks here: the first grade, a subject without marks, a half-year that goes on.
+        /// No period marks are expected: the first grade, a subject without marks, or a half-year that is not over.
         case unmarked
-        /// It has no mark at all, although another class has marks in the subject.
+        /// The gradebook has no mark at all, although another class has marks in the subject.
         case blank
 
         var isAwaited: Bool { self != .unmarked }
@@ -29,16 +29,16 @@ struct SchoolGradebooks: Sendable {
         }
     }
 
-    /// A class with the days about which it is asked.
+    /// A class with the period and the pupils for which its gradebooks are counted.
     struct Span: Sendable {
         let record: ClassRecord
-        /// The part of the year whose marks are awaited; nil where its own period goes on.
+        /// The part of the year whose marks are expected; nil if the class's own period ends after the school's.
         let part: ResultPart?
         let days: StudyPeriods.Period
-        /// Those of the last of these days.
+        /// The class's pupils on the period's last day, or today while it lasts.
         let pupils: [UUID]
 
-        /// The classes in a period of the school. One with periods of its own has the one that ends within it.
+        /// Returns each class's span in a school's period; a class with its own periods gets the one ending in it.
         static func all(
             _ classes: [ClassRecord], in period: StudyPeriods.Period, _ calendar: SchoolCalendar, today: Day, in tx: borrowing Transaction
         ) throws -> [Span] {
@@ -60,20 +60,20 @@ struct SchoolGradebooks: Sendable {
         /// Nil for a whole class.
         let part: SchoolTimetable.Part?
         let subject: String
-        /// Who answers for its marks; none where nobody teaches it.
+        /// The teachers responsible for the gradebook's marks; empty if nobody teaches it.
         var teachers: Set<UUID>
-        /// Its lines in the timetable.
+        /// How many lines the gradebook has in the timetable.
         let lessons: Int
         /// The pupils who get marks in it, by class.
         var learners: [UUID: Set<UUID>] = [:]
-        /// How many of them are to get a period mark.
+        /// How many of `learners` should get a period mark.
         var expected = 0
-        /// Those who have none, by class.
+        /// The pupils who have no period mark yet, by class.
         var lacking: [UUID: Set<UUID>] = [:]
         var hasMarks = true
         var isBlank = false
 
-        /// The group, or the class as a whole.
+        /// The identifier of the group, or of the class if it learns as a whole.
         var groupID: UUID { part?.id ?? classes[0].id }
         var missing: Int { lacking.values.reduce(0) { $0 + $1.count } }
         var progress: Progress { Self.progress(of: [self]) }
@@ -90,15 +90,15 @@ struct SchoolGradebooks: Sendable {
 
     let period: StudyPeriods.Period
     let classes: [ClassRecord]
-    /// By class.
+    /// The span of each class, by the class's identifier.
     let spans: [UUID: Span]
-    /// By class, subject and group.
+    /// All gradebooks, sorted by class, subject and group.
     let all: [Gradebook]
     private let today: Day
-    /// By group and subject, who teaches there today, and so may write.
+    /// Today's teachers, who may write in the gradebook, by group and then by subject.
     private let appointed: [UUID: [String: Set<UUID>]]
 
-    /// Of the present period.
+    /// Reads the gradebooks of `classes` for the current period.
     init(_ timetable: SchoolTimetable, _ classes: [ClassRecord], today: Day, in tx: borrowing Transaction) throws {
         let period = StudyPeriods(timetable.calendar, grade: nil, today: today).period(on: today)
         try self.init(timetable, Span.all(classes, in: period, timetable.calendar, today: today, in: tx), in: period, today: today, in: tx)
@@ -175,7 +175,9 @@ struct SchoolGradebooks: Sendable {
         }
     }
 
-    /// The gradebooks that have lessons in a period. One that has ended by `day` gives way to those that go on with its subject.
+    /// Returns the gradebooks that have lessons in a period.
+    ///
+    /// One that has ended by `day` is left out if another continues its subject for the same class.
     private static func taught(_ timetable: SchoolTimetable, _ classes: [ClassRecord], in period: StudyPeriods.Period, on day: Day)
         -> [Gradebook]
     {
@@ -202,19 +204,19 @@ struct SchoolGradebooks: Sendable {
     /// Everybody who answers for one of the gradebooks.
     var teacherIDs: Set<UUID> { Set(all.flatMap(\.teachers)) }
 
-    /// Where a gradebook opens on the period's lessons.
+    /// Returns the address of a gradebook, opened on the period's lessons.
     func lessons(of gradebook: Gradebook) -> String {
         TeacherAddress.gradebook(
             gradebook.classes[0].id, gradebook.subject, period.countingDay(today: today), nil, group: gradebook.part?.id)
     }
 
-    /// Where a gradebook's period marks are set; its lessons where it awaits none.
+    /// Returns the address at which a gradebook's period marks are set, or that of its lessons if none are expected.
     func results(of gradebook: Gradebook) -> String {
         guard let span = spans[gradebook.classes[0].id], let part = span.part else { return gradebook.address }
         return SubjectResultsPage.address(span.record.id, group: gradebook.part?.id, gradebook.subject, span.days.year, part)
     }
 
-    /// «2 четверть: оценки выставлены в 283 журналах из 348»; nil where no period marks are awaited.
+    /// Returns a summary such as «2 четверть: оценки выставлены в 283 журналах из 348»; nil if no marks are expected.
     func summary(of gradebooks: [Gradebook], _ visit: Visit) -> String? {
         let awaited = gradebooks.count { $0.progress.isAwaited }
         guard awaited > 0 else { return nil }

@@ -1,8 +1,8 @@
 import Kernel
 
-/// What a subject's name says about how it is taught, so that nobody is asked for marks or homework that it never has.
+/// Guesses from a subject's name whether it has marks and homework, so that nobody is asked for what it never has.
 enum SubjectHabits {
-    /// How their names begin.
+    /// The prefixes of the names of subjects that have no marks.
     private static let withoutMarks = [
         "классный час", "кл час", "разговоры о важном", "разговор о важном", "орксэ", "основы религиозных", "основы мировых религиозных",
         "основы православной", "основы исламской", "основы буддийской", "основы иудейской", "основы светской", "россия мои горизонты",

@@ -1,10 +1,10 @@
 import Web
 
-/// The three figures by which schools measure themselves, reckoned from results and never typed in.
+/// The three rates by which schools measure results: passed, quality and degree of learning; always computed.
 ///
 /// A pupil who is released or has no result does not count. A pupil with «н/а» does.
 struct Figures: Sendable, Equatable {
-    /// How many have each value.
+    /// The number of pupils with each result value.
     private(set) var counts: [String: Int] = [:]
 
     init(_ values: some Sequence<String>) { for value in values { counts[value, default: 0] += 1 } }
@@ -16,7 +16,7 @@ struct Figures: Sendable, Equatable {
     /// How many pupils count.
     var total: Int { ["5", "4", "3", "2", "1", AssessmentRules.notAssessed].reduce(0) { $0 + self[$1] } }
 
-    /// What a pupil with these results counts as in the figures of his class. «Н/а» is below every mark; nil if he has neither.
+    /// Returns the lowest of a pupil's results, with «н/а» below every mark; nil if he has neither.
     static func lowest(of values: some Collection<String>) -> String? { ladder.first { values.contains($0) } }
 
     /// The values that count, from the lowest.
@@ -24,16 +24,16 @@ struct Figures: Sendable, Equatable {
 
     private func share(_ points: Int) -> Int? { total == 0 ? nil : (points * 200 + total) / (2 * total) }
 
-    /// «Успеваемость», in hundredths of a per cent; nil where nobody counts.
+    /// «Успеваемость»: the share of 5, 4 and 3, in hundredths of a per cent; nil where nobody counts.
     var passed: Int? { share((self["5"] + self["4"] + self["3"]) * 100) }
-    /// «Качество знаний».
+    /// «Качество знаний»: the share of 5 and 4, in hundredths of a per cent.
     var quality: Int? { share((self["5"] + self["4"]) * 100) }
     /// «СОУ», the degree to which the class has learned the subject; its formula knows no 1 and takes it for a 2.
     var degree: Int? {
         share(100 * self["5"] + 64 * self["4"] + 36 * self["3"] + 16 * (self["2"] + self["1"]) + 7 * self[AssessmentRules.notAssessed])
     }
 
-    /// The mean of the marks among them, in hundredths.
+    /// The mean of the numeric results, in hundredths.
     var mean: Int? {
         var average = Average()
         for mark in 1...5 { average.add(mark, tenths: self["\(mark)"]) }
@@ -51,7 +51,7 @@ enum PupilStanding: String, Sendable, CaseIterable {
     case oneThree = "one-three"
     case threes, failing
 
-    /// - Returns: nil for who has no marks.
+    /// Finds the category of a pupil's results; nil if he has no marks.
     init?(_ values: [String]) {
         let marks = values.filter { Int($0) != nil || $0 == AssessmentRules.notAssessed }
         func count(_ value: String) -> Int { marks.count { $0 == value } }
@@ -66,7 +66,7 @@ enum PupilStanding: String, Sendable, CaseIterable {
         }
     }
 
-    /// The results that keep a pupil from the category above, and by which he is named.
+    /// The result values that keep a pupil out of the category above; reports list their subjects by his name.
     var tellingValues: [String] {
         switch self {
         case .failing: ["2", "1", AssessmentRules.notAssessed]
@@ -76,7 +76,7 @@ enum PupilStanding: String, Sendable, CaseIterable {
         }
     }
 
-    /// As a heading over the names.
+    /// Returns the category's title, as a heading over its pupils' names.
     func title(_ visit: Visit) -> String {
         switch self {
         case .allFives: visit.tr("Fives alone")

@@ -11,10 +11,10 @@ struct OwnReports: Encodable, Sendable, Equatable {
         let address: String
     }
 
-    /// The classes whose results he sees as a whole.
+    /// Links to the reports of the classes whose marks the user may see.
     let classes: [Link]
     let hasClasses: Bool
-    /// Whether he closes periods, and finds there what is missing.
+    /// Whether the user may close periods, and so open the page of periods, which lists missing results.
     let mayClose: Bool
 
     init(_ visit: Visit, in tx: borrowing Transaction) throws {

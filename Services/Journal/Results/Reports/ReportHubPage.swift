@@ -25,13 +25,13 @@ struct ReportHubPage: Page {
     let title: String
     let section = "reports"
     let head: ReportHead
-    /// The reader's other places: his schools, his class, his own groups.
+    /// Links to the user's scopes of reports: his schools, classes and own groups; nil with fewer than two.
     let places: LinkRow?
     let reports: [Card]
     let charts: [ChartDrawing]
-    /// For the heads: what was kept at the closings of this period.
+    /// The report copies saved at this period's closings; empty unless the user is a head.
     let copies: [KeptLine]
-    /// What else is printed.
+    /// Links to related pages: the period's closing, or the class's printed papers.
     let papers: [ReportLink]
 }
 
@@ -60,7 +60,7 @@ extension ReportHubPage {
         }
     }
 
-    /// Where the reader has reports: the schools that he heads, the classes that he leads, the groups that he teaches.
+    /// Returns the scopes in which the user has reports: schools that he heads, classes that he leads, his own groups.
     static func places(_ visit: Visit, in tx: borrowing Transaction) throws -> [(title: String, address: ReportAddress)] {
         let schools = try ReportScope.ownSchools(visit, in: tx)
         let headed = Set(try Directory.schools(of: visit.viewer, .closePeriods, in: tx).map(\.id))

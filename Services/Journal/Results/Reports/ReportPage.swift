@@ -21,7 +21,7 @@ extension ReportPage {
         title = report.head.heading
     }
 
-    /// The same on paper.
+    /// Responds with a report as a PDF or XLSX file.
     static func file(
         _ file: Paper.File, of kind: any SchoolReport.Type, at door: ReportLevel.Kind, for visit: Visit, _ database: Database
     ) async throws -> Answer {

@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// The routes of reports. Heads have those of their school, a class teacher those of his class, any teacher those of his own groups.
+/// The routes of reports: a school's for its heads, a class's for its class teacher, own groups' for any teacher.
 struct ReportRoutes {
     let kinds: [any SchoolReport.Type]
     let database: Database
@@ -26,7 +26,7 @@ struct ReportRoutes {
         addCopies(to: &book)
     }
 
-    /// The two reports whose JSON also has fields of its own.
+    /// Adds the routes of the class teacher's and the subject teacher's reports, whose JSON has extra fields.
     private func addOwnPages(to book: inout RouteBook) {
         let (database, schoolClass) = (database, RouteSubject.schoolClass(parameter: "class"))
         book.report("/journal/classes/{class}/report", .seeMarks, about: schoolClass, inputs: ReportScope.query.chosen) {
@@ -46,7 +46,7 @@ struct ReportRoutes {
         }
     }
 
-    /// A copy has all classes of a parallel, so only the heads read it.
+    /// Adds the routes of saved copies, for heads only because a copy covers all classes of a grade.
     private func addCopies(to book: inout RouteBook) {
         let (database, copies, kind) = (database, KeepReports(kinds: kinds, database: database), ReportScope.query.kind)
         let school = RouteSubject.school(parameter: "school")

@@ -95,7 +95,7 @@ struct AttendanceReport: SchoolReport {
             visit.tr("By month"), columns: [ReportColumn(visit.tr("Month"))] + columns, rows: within == nil ? rows : [], isFolded: true)
     }
 
-    /// Bars of what was missed: those of what was attended would all look alike.
+    /// Returns the weekly chart of missed lessons; bars of attended lessons would all look alike.
     private func chart(_ byDay: [Day: AttendanceTally]) -> ReportChart? {
         guard scope.filter.week == nil else { return nil }
         let weeks = Self.sums(byDay, by: \.monday).map { monday, tally in
@@ -122,7 +122,7 @@ struct AttendanceReport: SchoolReport {
 
     // MARK: - The lists
 
-    /// The pupils behind a figure, those with most first.
+    /// Returns the list of the pupils counted in a measure, the highest count first.
     private func list(_ measure: AbsenceMeasure, in tx: borrowing Transaction) throws -> ReportBody {
         let found = scope.classes.flatMap { one in
             (absences.pupils[one.id] ?? []).map { (pupil: $0, one: one, tally: absences.tally(of: $0)) }
@@ -144,7 +144,7 @@ struct AttendanceReport: SchoolReport {
         return ReportBody(title: narrowed(measure.title(visit)), parts: [ReportPart(tables: [table])])
     }
 
-    /// The days behind a pupil's figure.
+    /// Returns the list of a pupil's days with absences, limited to `measure` if one is given.
     private func days(of pupil: UUID, with measure: AbsenceMeasure?) -> ReportBody {
         let title = narrowed(measure?.title(visit) ?? Self.title(visit))
         // Somebody of another class or school is not told from somebody who missed nothing.
@@ -181,7 +181,7 @@ struct AttendanceReport: SchoolReport {
 
     private static func number(_ count: Int) -> ReportCell { .number(count == 0 ? nil : count) }
 
-    /// Paper leads nowhere, and a school's has ten thousand figures.
+    /// Returns the address of a figure's list; nil in files, which have no links and up to ten thousand figures.
     private func address(_ measure: AbsenceMeasure, _ filter: ReportFilter) -> String? {
         guard !scope.isWhole else { return nil }
         var list = filter

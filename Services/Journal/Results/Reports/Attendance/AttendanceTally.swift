@@ -1,6 +1,6 @@
 import Web
 
-/// What was missed, beside the lessons that were due: those of all pupils together.
+/// The absences of some pupils together, beside the total number of lessons that they should have attended.
 struct AttendanceTally: Sendable, Equatable {
     var missed: AbsenceCount = AbsenceCount()
     var due: Int = 0
@@ -53,7 +53,7 @@ enum AbsenceMeasure: String, CaseIterable, Sendable {
         }
     }
 
-    /// Where it stands alone.
+    /// Returns the measure's full title, for use outside a table's grouped columns.
     func title(_ visit: Visit) -> String {
         switch self {
         case .days: visit.tr("Missed days")

@@ -3,20 +3,21 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What the pupils of classes missed in a period (AB-3, AB-4).
+/// The absences of the pupils of some classes in a period (AB-3, AB-4).
 ///
-/// A pupil counts once, with all that he missed at this school: in the class where he is at the period's end, or where he was last.
+/// A pupil counts once, with all that he missed at this school: in the class where he is at the period's end, or where
+/// he was last.
 struct ClassAbsences: Sendable {
-    /// By class.
+    /// The pupils counted in each class.
     let pupils: [UUID: [UUID]]
-    /// By pupil and day; a day on which he was at every lesson in time is not there.
+    /// The absences by pupil and day; a day without absence or lateness has no entry.
     let missed: [UUID: [Day: AbsenceCount]]
-    /// By class, the lessons that its pupils had; empty unless it was asked for.
+    /// The lessons that each class's pupils should have attended; empty unless `countingDue` was set.
     private let due: [UUID: [DueLessons.Alike]]
-    /// The same by pupil, for all days.
+    /// Each pupil's total of the lessons in `due`.
     private let dueInAll: [UUID: Int]
 
-    /// - Parameter days: by class.
+    /// - Parameter days: the days to count, by class.
     init(_ stays: SchoolStays, _ days: [UUID: CountedDays], countingDue: Bool = false, in transaction: borrowing Transaction) throws {
         let pupils = Self.pupils(stays, days)
         var missed: [UUID: [Day: AbsenceCount]] = [:]
@@ -67,7 +68,7 @@ struct ClassAbsences: Sendable {
 
     func tally(of pupil: UUID) -> AttendanceTally { AttendanceTally(missed: count(of: pupil), due: dueInAll[pupil] ?? 0) }
 
-    /// The days on which some classes had lessons or absences.
+    /// Returns the classes' combined tally for each day on which they had lessons or absences.
     func byDay(ofClasses classes: [UUID]) -> [Day: AttendanceTally] {
         var tallies: [Day: AttendanceTally] = [:]
         for alike in classes.flatMap({ due[$0] ?? [] }) {

@@ -33,7 +33,7 @@ enum ClassFigure: Sendable, Equatable {
     static let formulas: [ClassFigure] = [.passed, .quality, .degree]
     static let all: [ClassFigure] = formulas + ofMovement + ofStandings + ofMissed
 
-    /// The name of the list behind it.
+    /// The name of the list of pupils that the figure opens.
     var list: String {
         switch self {
         case .movement(let kind): kind.rawValue
@@ -76,7 +76,7 @@ enum ClassFigure: Sendable, Equatable {
     }
 }
 
-/// The figures of some classes taken as one.
+/// The report figures of several classes taken together.
 struct ClassFigures: Sendable {
     private let pupils: [PeriodResults.Pupil]
     private let isMarked: Bool

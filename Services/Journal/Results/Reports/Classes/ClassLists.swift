@@ -51,7 +51,7 @@ struct ClassLists {
         }
     }
 
-    /// Pupils with the subjects that decide their category.
+    /// Returns a table of pupils with their means and the subjects that decide their category.
     static func standings(_ title: String, _ pupils: [PeriodResults.Pupil], _ list: ReportPupils, isFolded: Bool = false, _ visit: Visit)
         -> ReportTable
     {

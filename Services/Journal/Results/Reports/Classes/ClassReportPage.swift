@@ -5,7 +5,7 @@ import Paper
 import Postgres
 import Web
 
-/// The class teacher's report of one class. The page shows `report`; programs also get the sheet and the names as fields.
+/// The class teacher's report of one class; the page shows `report`, and its JSON also has the sheet and the names.
 struct ClassReportPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
@@ -15,7 +15,7 @@ struct ClassReportPage: Page {
         let missed: String
     }
 
-    /// Some pupils with what they have in common.
+    /// The names of the pupils in one category, such as those with only fives.
     struct Names: Encodable, Sendable, Equatable {
         let title: String
         let count: Int
@@ -49,7 +49,7 @@ extension ClassReportPage {
         try await database.read { try ClassReportPage(results(visit, isWhole: false, in: $0), visit, in: $0) }
     }
 
-    /// The sheet and the report in one file.
+    /// Returns the class's sheet and the class teacher's report as one document.
     static func paper(_ visit: Visit, _ database: Database) async throws -> Paper {
         try await database.read { tx in
             let read = try results(visit, isWhole: true, in: tx)

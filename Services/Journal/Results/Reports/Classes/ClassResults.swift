@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// All that the class teacher's report and the sheet of a class say: results, movement and absences of the scope's classes.
+/// The data of the class teacher's report and the class's sheet: results, arrivals, departures and absences.
 struct ClassResults: Sendable {
     let scope: ReportScope
     let results: PeriodResults
@@ -22,7 +22,7 @@ struct ClassResults: Sendable {
         subjects = SubjectFigures(hasOnes: givesOnes || results.pupils(of: scope.classes).contains { $0.values.values.contains("1") })
     }
 
-    /// The way to the results that the figures lack.
+    /// Returns a link to the list of missing results; none if the report is complete.
     func links(_ visit: Visit) -> [ReportLink] {
         guard results.missing.values.contains(where: { $0.total > 0 }) else { return [] }
         let list = scope.address(TeacherReport.self, ReportFilter(list: TeacherReport.missingList))

@@ -2,14 +2,14 @@ import Foundation
 import Kernel
 import Web
 
-/// The rows of a table by class: each class, each parallel of several classes in a school's table, and all of them.
+/// The rows of a table by class: one per class, a subtotal per grade of several classes, and a grand total.
 struct ClassRows {
     struct Row {
         let title: String
         let classes: [ReportClass]
         /// What narrows a list to these classes.
         let filter: ReportFilter
-        /// Where the same report about them is; nil for the last row.
+        /// The level of the same report about this row's classes; nil for the grand total.
         let level: ReportLevel?
 
         var isTotal: Bool { level?.kind != .schoolClass }
@@ -39,7 +39,7 @@ struct ClassRows {
         self.rows = rows
     }
 
-    /// Each row begins with its title, which leads to the report about it.
+    /// Returns the table's rows, each starting with its title, linked to the report about its classes.
     func rows(of report: any SchoolReport.Type, cells: (Row) -> [ReportCell]) -> [ReportRow] {
         rows.map { row in
             let title = ReportCell.text(row.title).opening(row.level.map { scope.address(report, at: $0) })
@@ -49,7 +49,7 @@ struct ClassRows {
 }
 
 extension ReportScope {
-    /// For a page that has only a row for each class.
+    /// Returns the notice that says where the class sheets are, for a page with only a row for each class.
     func whereSheetsAre(_ visit: Visit) -> [String] {
         isWhole || level.kind == .schoolClass
             ? [] : [visit.tr("The name of a class opens its sheet; the PDF and the XLSX have all sheets.")]

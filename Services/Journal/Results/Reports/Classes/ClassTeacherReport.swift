@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Отчёт классного руководителя»: how many came and left, who stands where, the three figures, and what was missed.
+/// «Отчёт классного руководителя»: arrivals and departures, pupils by category, the rates of `Figures`, absences.
 enum ClassTeacherReport: SchoolReport {
     static let key = "class-teacher"
 

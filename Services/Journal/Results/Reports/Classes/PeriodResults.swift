@@ -8,15 +8,15 @@ struct PeriodResults: Sendable {
     struct Pupil: Sendable {
         let id: UUID
         let classID: UUID
-        /// By subject.
+        /// The pupil's results, by subject.
         let values: [String: String]
         let behaviour: String?
         let standing: PupilStanding?
-        /// What he counts as in the figures of his class.
+        /// The pupil's lowest result, by which he counts in the figures of his class.
         let lowest: String?
     }
 
-    /// By class.
+    /// The missing results, by class.
     let missing: [UUID: MissingResults]
     private let byClass: [UUID: [Pupil]]
 
@@ -47,7 +47,7 @@ struct PeriodResults: Sendable {
     /// Whether a pupil's result is awaited and not set.
     func lacks(_ pupil: Pupil, _ subject: String) -> Bool { missing[pupil.classID]?.lacking[subject]?.contains(pupil.id) == true }
 
-    /// The sentence about so many results that are not set; none where all are.
+    /// Returns the notice that `count` results are missing; empty for 0.
     static func gap(of count: Int, _ visit: Visit) -> [String] {
         MissingResults.words(count, visit).map {
             [visit.tr("The report is not complete: %@. Its figures and lists count only the marks that are set.", $0)]
@@ -56,10 +56,10 @@ struct PeriodResults: Sendable {
 
     func pupils(of classes: [ReportClass]) -> [Pupil] { classes.flatMap { byClass[$0.id] ?? [] } }
 
-    /// Of classes as a whole: each pupil counts with his lowest mark.
+    /// Returns the figures of the classes together, counting each pupil by his lowest mark.
     func figures(of classes: [ReportClass]) -> Figures { Figures(pupils(of: classes).compactMap(\.lowest)) }
 
-    /// By subject.
+    /// Returns each subject's figures over the classes together.
     func subjectFigures(of classes: [ReportClass]) -> [String: Figures] {
         var counts: [String: [String: Int]] = [:]
         for pupil in pupils(of: classes) {

@@ -6,7 +6,7 @@ import Web
 /// «Ведомость класса»: pupils by subjects for one period. Of a parallel or a school, the page has a row for each class.
 enum SheetReport: SchoolReport {
     static let key = "sheet"
-    /// How many columns an upright sheet holds.
+    /// How many columns fit on a page in portrait orientation.
     private static let uprightColumns = 14
 
     static func title(_ visit: Visit) -> String { visit.tr("Sheet of the class") }

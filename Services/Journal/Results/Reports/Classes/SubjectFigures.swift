@@ -1,8 +1,8 @@
 import Web
 
-/// The columns that every table about subjects has: how many have which result, their mean, and the three figures.
+/// The columns of every table about subjects: the count of each result, the mean, and the rates of `Figures`.
 struct SubjectFigures: Sendable {
-    /// The list of all pupils with their results; one value's list has the value behind this name.
+    /// The name of the list of all pupils' results; the list of one value adds it as a suffix, as in `marks-5`.
     static let list = "marks"
 
     /// Whether a 1 has its own column: the school gives it, or somebody has one.
@@ -32,7 +32,7 @@ struct SubjectFigures: Sendable {
         [ReportCell.percent(figures.passed), .percent(figures.quality), .hundredths(figures.degree)].map { $0.opening(address) }
     }
 
-    /// Which results a list has; nil for a list that is none of these.
+    /// Returns a predicate for the result values in the list `name`; nil if it is not a list of results.
     static func values(inList name: String) -> ((String) -> Bool)? {
         if name == list { return { _ in true } }
         return SubjectFigures(hasOnes: true).values.first { name == "\(list)-\($0)" }.map { value in { $0 == value } }

@@ -22,7 +22,7 @@ enum SummaryReport: SchoolReport {
         return ReportBody(notices: PeriodResults.exceptions(among: scope.classes, scope, visit) + scope.whereSheetsAre(visit), parts: parts)
     }
 
-    /// The summary as a chapter of a class's book. The caller has checked that the reader may see the class.
+    /// Returns the summary as a chapter of a class's book; the caller has checked that the user may see the class.
     static func paperParts(ofClass id: UUID, year: Int, _ visit: Visit, in tx: borrowing Transaction) throws -> [Paper.Part] {
         guard let record = try Directory.schoolClass(id, in: tx) else { throw Problem.notFound }
         let address = ReportAddress(school: record.schoolID, level: .schoolClass(id), year: year, part: .year)
@@ -63,7 +63,7 @@ enum SummaryReport: SchoolReport {
         }
     }
 
-    /// Who left a class during the year, with his first day away. He keeps his row (AR-4).
+    /// Returns the first day away of each pupil who left a class during the year; he keeps his row (AR-4).
     private static func leavers(of one: ReportClass, _ scope: ReportScope) -> [UUID: Day] {
         var leavers: [UUID: Day] = [:]
         for stay in scope.stays.stays(in: one.id) where !one.pupils.contains(stay.personID) {
@@ -73,7 +73,9 @@ enum SummaryReport: SchoolReport {
         return leavers
     }
 
-    /// - Parameter results: by pupil, the key of a part, and subject.
+    /// Returns a class's summary table.
+    ///
+    /// - Parameter results: the values by pupil, then by the part's key, then by subject.
     private static func sheet(
         of one: ReportClass, _ results: [UUID: [String: [String: String]]], departures: [UUID: String], decisions: [UUID: String],
         _ list: ReportPupils, _ scope: ReportScope, _ visit: Visit

@@ -3,12 +3,12 @@ import Kernel
 import Postgres
 import Web
 
-/// The figures of the scope's classes in every period of its year that has begun, each with the pupils of its own end.
+/// The figures of the scope's classes in each begun period of its year, counting the pupils at that period's end.
 struct YearFigures: Sendable {
     let scope: ReportScope
     /// The scope's periods, and after them the year.
     let parts: [ResultPart]
-    /// By the place of a part, then by class: how many pupils have which lowest mark.
+    /// How many pupils have each lowest mark, by the index in `parts` and then by class.
     private let counts: [Int: [UUID: [String: Int]]]
 
     init(_ scope: ReportScope, in tx: borrowing Transaction) throws {
@@ -45,7 +45,7 @@ struct YearFigures: Sendable {
         return Figures(counts: classes.reduce(into: [:]) { $0.merge(byClass[$1.id] ?? [:], uniquingKeysWith: +) })
     }
 
-    /// The name of a part; one that goes on says so.
+    /// Returns a part's name, marked «not over» while it lasts.
     func title(_ part: ResultPart, _ visit: Visit) -> String {
         let days = scope.parts.days(of: part)
         let name = days.isYear ? visit.tr("Year") : visit.format.term(days.name)

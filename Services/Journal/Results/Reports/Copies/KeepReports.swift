@@ -4,15 +4,17 @@ import Kernel
 import Postgres
 import Web
 
-/// Keeps the reports of a parallel when its period is closed. The closing only notes that a copy is due, so it cannot fail for the copy's sake.
+/// Saves a copy of a grade's reports when its period is closed.
+///
+/// The closing only records that a copy is due, so a failing copy cannot make it fail.
 struct KeepReports: Sendable {
-    /// How long a closing waits for one statement of its copy.
+    /// The SQL statement timeout while a closing waits for its copy.
     private static let patience = Duration.seconds(2)
 
     let kinds: [any SchoolReport.Type]
     let database: Database
 
-    /// In the transaction of a closing.
+    /// Records that a copy is due and returns its identifier; call it in the closing's transaction.
     static func note(_ school: UUID, year: Int, _ part: ResultPart, grade: Int, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID
     {
         let id = UUID.v7()
@@ -24,14 +26,14 @@ struct KeepReports: Sendable {
         return id
     }
 
-    /// A head asks for a copy that its closing could not make.
+    /// Handles a head's request to make a copy that could not be made at the closing.
     func answer(_ visit: Visit) async throws -> Answer {
         let (id, school) = try (visit.uuid("copy"), visit.uuid("school"))
         try await make(id, of: school, isHurried: false, visit)
         return .seeOther(Routes.address("/journal/schools/{school}/report-copies/{copy}", school, id))
     }
 
-    /// All reports come from one snapshot of the database. A copy that is made stays as it is.
+    /// Computes and stores a copy's reports from one database snapshot; a copy already made is left unchanged.
     func make(_ id: UUID, of school: UUID, isHurried: Bool, _ visit: Visit) async throws {
         let content = try await database.read { tx -> ReportCopy.Content? in
             if isHurried { try tx.setStatementTimeout(Self.patience) }

@@ -4,9 +4,9 @@ import Paper
 import Postgres
 import Web
 
-/// A closing of a parallel's period, whose reports are kept as they stood.
+/// A copy of a grade's reports as they stood when its period was closed.
 struct ReportCopy: Sendable {
-    /// Stored as JSON: a new field is optional, and none is renamed.
+    /// The copy's reports, stored as JSON: a new field must be optional, and none may be renamed.
     struct Content: Codable, Sendable {
         struct Report: Codable, Sendable {
             let key: String
@@ -26,10 +26,10 @@ struct ReportCopy: Sendable {
     let grade: Int
     let closedBy: UUID
     let closedAt: Date
-    /// Nil while the copy is missing.
+    /// When the reports were saved; nil while they are missing.
     let madeAt: Date?
 
-    /// By grade, the newest first.
+    /// Returns a school's copies of one year, sorted by grade and then newest first.
     static func all(of school: UUID, year: Int, in tx: borrowing Transaction) throws -> [ReportCopy] {
         try read(where: "school_id = \(school) and year = \(year)", in: tx)
     }
@@ -52,7 +52,7 @@ struct ReportCopy: Sendable {
         }
     }
 
-    /// Where the same reports are as they stand today.
+    /// The address of the same reports with today's data.
     var present: ReportAddress { ReportAddress(school: school, level: .parallel(grade), year: year, part: part) }
 
     func address(_ key: String? = nil) -> String {
@@ -66,7 +66,7 @@ struct ReportCopy: Sendable {
         }
     }
 
-    /// `Период закрыт 28 декабря 2026 в 15:10.`, and when the copy was made if that was later.
+    /// Returns `Период закрыт 28 декабря 2026 в 15:10.`, and when the copy was made if that was later.
     func closingWords(_ visit: Visit) -> String {
         func words(_ moment: Date) -> (day: String, time: String) {
             (visit.format.date(visit.zone.day(of: moment), thisYear: 0), visit.format.time(moment))

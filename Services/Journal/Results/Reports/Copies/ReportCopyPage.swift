@@ -5,7 +5,7 @@ import Paper
 import Postgres
 import Web
 
-/// A report as it was kept at a closing.
+/// The page of a report's copy that was saved when its period was closed.
 struct ReportCopyPage: Page {
     static let template = "reports/show"
     let title: String
@@ -20,7 +20,7 @@ extension ReportCopyPage {
         let report: ReportCopy.Content.Report
         let names: ReportNames
         let day: Day
-        /// That it is a copy, and of which closing.
+        /// The notice that this is a saved copy, with when and by whom the period was closed.
         let notice: String
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {

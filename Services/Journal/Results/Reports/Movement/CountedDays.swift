@@ -2,10 +2,12 @@ import Kernel
 
 /// The days by which a class's pupils and their absences are counted for a period.
 struct CountedDays: Sendable, Hashable {
-    /// Its pupils are those «at the beginning». Within a year it is the last day of the period before, so that a move in the holidays
-    /// belongs to a period, and the periods add up to the year.
+    /// The day on which pupils are counted «at the beginning».
+    ///
+    /// Within a year it is the last day of the period before, so that a transfer in the holidays belongs to a period,
+    /// and the periods add up to the year.
     private(set) var start: Day
-    /// Its pupils are those «at the end»: the period's last day, or today while it lasts.
+    /// The day on which pupils are counted «at the end»: the period's last day, or today while it lasts.
     let end: Day
     /// From the period's first day to ``end``.
     let term: ClosedRange<Day>
@@ -26,7 +28,7 @@ struct CountedDays: Sendable, Hashable {
         (start, self.end, term, lessons) = (last, end, min(last + 1, end)...end, nil)
     }
 
-    /// The same where the classes were filled only on a later day, if that day is among these.
+    /// Returns a copy that starts on `day`, for classes filled only then; unchanged if `day` is outside these days.
     func beginning(on day: Day) -> CountedDays {
         var later = self
         if start < day, day <= end { later.start = day }

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// From or to where pupils moved, and by which order.
+/// Makes the table cells that say from or to where pupils moved, and by which order.
 struct MoveWords {
     let orders: PupilOrders
     private let visit: Visit
@@ -30,10 +30,10 @@ struct MoveWords {
 
     func className(of move: PupilMovement.Move) -> ReportCell { .text(classes[move.classID]) }
 
-    /// Empty while the move waits for its order.
+    /// Returns the cell with the number and date of a move's order; empty while it has none.
     func order(of move: PupilMovement.Move) -> ReportCell { .text(line(of: move)?.paper?.words(visit)) }
 
-    /// A class of this school, another school, or why there is none.
+    /// Returns the cell that says from or to where a pupil moved: a class, another school, or why there is neither.
     func other(of move: PupilMovement.Move) -> ReportCell {
         if let other = move.other, other.schoolID == school { return .text(classes[other.classID]) }
         let line = line(of: move)
@@ -58,7 +58,7 @@ struct MoveTables {
     let words: MoveWords
     private let scope: ReportScope
     private let visit: Visit
-    /// Each pupil's place in the alphabet.
+    /// Each pupil's position when sorted by surname.
     private let places: [UUID: Int]
 
     init(_ moves: [PupilMovement.Move], others: [UUID] = [], _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -93,7 +93,7 @@ struct MoveTables {
             })
     }
 
-    /// For a head, the name of somebody who has left the school leads to his papers.
+    /// Returns the pupil's name cell; for a head it links to the leaving papers if the pupil has left the school.
     private func name(of move: PupilMovement.Move) -> ReportCell {
         let hasLeft = scope.isHead && !move.isArrival && move.other?.schoolID != scope.school.id
         return ReportCell.pupil(move.personID)

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Движение учащихся»: pupils at the beginning, arrived, left and at the end, by class and parallel, and who they are (MV-7).
+/// «Движение учащихся»: pupils at the start, arrived, left and at the end, by class and grade, with name lists (MV-7).
 struct MovementReport: SchoolReport {
     /// A figure of the report; the raw value names its list in an address.
     private enum Figure: String, CaseIterable {

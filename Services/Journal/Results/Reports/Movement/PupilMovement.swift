@@ -2,7 +2,7 @@ import Directory
 import Foundation
 import Kernel
 
-/// Pupils at the beginning, plus those who arrived, less those who left, are those at the end.
+/// The numbers of pupils in a period: `atStart` + `arrived` − `left` = `atEnd`.
 struct MovementCount: Sendable, Equatable {
     let atStart: Int
     let arrived: Int
@@ -10,23 +10,25 @@ struct MovementCount: Sendable, Equatable {
     let atEnd: Int
 }
 
-/// Who came to classes and who left them in a period (MV-7). A pupil of a roster's first import has no first day, and so never arrives.
+/// The arrivals in classes and the departures from them in a period (MV-7).
+///
+/// A pupil of a roster's first import has no first day, and so never counts as an arrival.
 struct PupilMovement: Sendable {
     struct Move: Sendable, Equatable {
         let personID: UUID
         let classID: UUID
         let isArrival: Bool
-        /// His first day in the class, or his first day away.
+        /// The pupil's first day in the class for an arrival, or his first day away for a departure.
         let day: Day
-        /// Where he was the day before he arrived, or on his first day away; nil where that is not known.
+        /// The pupil's stay on the day before he arrived, or on his first day away; nil where it is not known.
         let other: ClassStay?
     }
 
     private let stays: SchoolStays
-    /// By class.
+    /// The days that are counted, by class.
     let days: [UUID: CountedDays]
 
-    /// - Parameter days: by class.
+    /// - Parameter days: the days to count, by class.
     init(_ stays: SchoolStays, _ days: [UUID: CountedDays]) {
         self.stays = stays
         self.days = days
@@ -36,7 +38,7 @@ struct PupilMovement: Sendable {
 
     func atEnd(of schoolClass: UUID) -> [UUID] { days[schoolClass].map { stays.pupils(of: schoolClass, on: $0.end) } ?? [] }
 
-    /// The moves into and out of some classes taken as one, in no order. A move from one of them to another is not among them.
+    /// Returns the moves into and out of `classes` taken together, unordered and without moves among them.
     func moves(of classes: [UUID]) -> [Move] {
         let inside = Set(classes)
         var moves: [Move] = []

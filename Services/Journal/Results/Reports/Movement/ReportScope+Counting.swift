@@ -3,26 +3,28 @@ import Kernel
 import Web
 
 extension ReportScope {
-    /// The report's own days.
+    /// The counted days of the report's period.
     var counted: CountedDays { CountedDays(days, among: periods, today: today) }
 
-    /// The report's own days for every class, also for one with half-years: a school's quarters then add up to its year.
+    /// Maps every class, even one with half-years, to the report's days, so a school's quarters add up to its year.
     var commonDays: [UUID: CountedDays] {
         let counted = counted
         return Dictionary(classes.map { ($0.id, counted) }, uniquingKeysWith: { $1 })
     }
 
-    /// Who came and left. A change of year that was applied after the first period belongs to the summer, like any other.
+    /// Returns the arrivals and departures of the scope's classes.
     ///
-    /// - Parameter days: by class.
+    /// A change of year that was applied after the first period belongs to the summer, like any other.
+    ///
+    /// - Parameter days: the days to count, by class.
     func movement(_ days: [UUID: CountedDays]) -> PupilMovement {
         let begins = parts.year.firstDay
         return PupilMovement(stays, days.mapValues { $0.beginning(on: begins) })
     }
 
-    /// A row for each class, for each parallel of several classes, and for all. The name of a row opens the report narrowed to it.
+    /// Returns a row per class, a subtotal per grade of several classes, and a total; names link to narrowed reports.
     ///
-    /// - Parameter cells: the figures of some classes, whose lists the filter narrows to them.
+    /// - Parameter cells: makes a row's figures from its classes and the filter that narrows lists to them.
     func rowsByClass(_ report: any SchoolReport.Type, _ visit: Visit, cells: ([UUID], ReportFilter) -> [ReportCell]) -> [ReportRow] {
         func row(_ name: String, _ classes: [ReportClass], _ filter: ReportFilter) -> ReportRow {
             let title = ReportCell.text(name).opening(filter == ReportFilter() ? nil : address(report, filter))

@@ -4,7 +4,9 @@ import Foundation
 import Kernel
 import Web
 
-/// A school from the end of one year to the beginning of the next. Its classes are taken as one, so nobody arrives or leaves by a promotion.
+/// A school's arrivals and departures between the end of one year and the beginning of the next.
+///
+/// All classes are taken together, so a promotion is neither an arrival nor a departure.
 struct SummerMovement {
     /// The year that has ended.
     private let year: Int
@@ -13,7 +15,9 @@ struct SummerMovement {
     private let classes: [UUID]
     let moves: [PupilMovement.Move]
 
-    /// The summer before a school's first period, or after its last one once that is over; nil for any other report, and where nobody moved.
+    /// Reads the summer before a school's first period, or after its last one once that is over.
+    ///
+    /// Returns nil for any other report, and if nobody moved.
     init?(_ scope: ReportScope) {
         guard scope.level == .school, scope.filter == ReportFilter() else { return nil }
         let (whole, shown) = (scope.parts.year, scope.days)
@@ -31,12 +35,12 @@ struct SummerMovement {
         moves = movement.moves(of: classes)
     }
 
-    /// Who was here at both ends.
+    /// The pupils who were in the school both before and after the summer.
     var stayers: [UUID] {
         Array(Set(classes.flatMap(movement.atStart(of:))).intersection(classes.flatMap(movement.atEnd(of:))))
     }
 
-    /// - Parameter tables: know the orders of ``moves`` and ``stayers``.
+    /// Returns the summer's part of the report; `tables` must hold the orders of ``moves`` and ``stayers``.
     func part(_ tables: MoveTables, _ scope: ReportScope, _ visit: Visit) -> ReportPart {
         let count = movement.count(of: classes)
         let firstClasses = Set(scope.schoolClasses.filter { $0.name.grade == 1 }.map(\.id))

@@ -12,7 +12,7 @@ enum ReportLevel: Sendable, Equatable {
     case school
     case parallel(Int)
     case schoolClass(UUID)
-    /// The groups that the reader teaches.
+    /// The groups that the user teaches.
     case own
 
     var kind: Kind {
@@ -62,16 +62,16 @@ struct ReportQuery: Inputs {
     }
 }
 
-/// Where the reports of one level and period are.
+/// The address of the reports of one school, level and period, with an optional filter.
 struct ReportAddress: Sendable, Equatable {
     let school: UUID
     var level: ReportLevel
-    /// Nil for the present one.
+    /// The school year; nil for the current one.
     var year: Int?
     var part: ResultPart?
     var filter: ReportFilter = ReportFilter()
 
-    /// The page of all reports.
+    /// The address of the page that lists all reports.
     var hub: String {
         switch level {
         case .school, .parallel: Routes.address("/journal/schools/{school}/reports", school, query: query(nil))

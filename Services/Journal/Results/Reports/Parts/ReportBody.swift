@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 
-/// What a report says. Kept copies store it as JSON, so a new field is optional and none is renamed.
+/// A report's content. Saved copies store it as JSON, so a new field must be optional and none may be renamed.
 ///
 /// It names people by their identifiers: names are read when it is shown, so that an erasure reaches every copy.
 struct ReportBody: Codable, Sendable, Equatable {
@@ -9,11 +9,11 @@ struct ReportBody: Codable, Sendable, Equatable {
         case title, notices, parts
     }
 
-    /// Of the list behind a figure; nil for the report itself.
+    /// The title if this is the list behind a figure; nil for the report itself.
     var title: String?
-    /// What must not be overlooked.
+    /// Warnings shown above the report, such as that results are missing.
     var notices: [String] = []
-    /// On the page alone, as is the chart.
+    /// Links to related pages; like the chart, they appear on the page but not in files or saved copies.
     var links: [ReportLink] = []
     var chart: ReportChart?
     var parts: [ReportPart]
@@ -29,12 +29,12 @@ struct ReportLink: Encodable, Sendable, Equatable {
     }
 }
 
-/// Begins a sheet of paper.
+/// A section of a report, with figures, tables and signatures; on paper it begins a new sheet.
 struct ReportPart: Codable, Sendable, Equatable {
     var title: String
     var figures: [ReportFigure]
     var tables: [ReportTable]
-    /// How it is counted; below the tables.
+    /// Explanations of how the figures are counted, shown below the tables.
     var notes: [String]
     var signatures: [ReportSignature]
     var isLandscape: Bool
@@ -64,11 +64,11 @@ struct ReportFigure: Codable, Sendable, Equatable {
 
 struct ReportSignature: Codable, Sendable, Equatable {
     let role: String
-    /// Nil where the name is written by hand.
+    /// The person who signs; nil where the name is written by hand.
     var person: UUID?
 }
 
-/// The first cell of a row names it.
+/// A table of a report; the first cell of each row is the row's title.
 struct ReportTable: Codable, Sendable, Equatable {
     var title: String
     var columns: [ReportColumn]
@@ -93,7 +93,7 @@ struct ReportColumn: Codable, Sendable, Equatable {
 
     let title: String
     let kind: Kind
-    /// A common title above its own and its neighbours'.
+    /// The heading that spans this column and its neighbours of the same group.
     let group: String?
     let isTurned: Bool
 
@@ -106,7 +106,7 @@ struct ReportColumn: Codable, Sendable, Equatable {
 }
 
 struct ReportRow: Codable, Sendable, Equatable {
-    /// Those that are missing at the end are empty.
+    /// The row's cells; columns beyond the last cell are empty.
     let cells: [ReportCell]
     let isTotal: Bool
 
@@ -116,16 +116,16 @@ struct ReportRow: Codable, Sendable, Equatable {
     }
 }
 
-/// One of its values is set, or none.
+/// A cell of a report, which holds at most one value: a text, a number, a day, a pupil or staff.
 struct ReportCell: Codable, Sendable, Equatable {
-    /// A copy leads nowhere: the lists behind its figures may have changed.
+    /// Leaves out `address`: a saved copy has no links, since the lists behind its figures may have changed.
     private enum CodingKeys: String, CodingKey {
         case words, whole, fraction, isPercent, date, pupilID, staffIDs, isAlarming, birthdayOf
     }
 
     private(set) var words: String?
     private(set) var whole: Int?
-    /// In hundredths.
+    /// A fractional value, in hundredths.
     private(set) var fraction: Int?
     private(set) var isPercent: Bool?
     private(set) var date: Day?
@@ -141,21 +141,21 @@ struct ReportCell: Codable, Sendable, Equatable {
     static func text(_ words: String?) -> ReportCell { ReportCell(words: words?.isEmpty == false ? words : nil) }
     static func number(_ number: Int?) -> ReportCell { ReportCell(whole: number) }
     static func hundredths(_ hundredths: Int?) -> ReportCell { ReportCell(fraction: hundredths) }
-    /// In hundredths of a per cent. A table has the sign in its column's title; a figure has it beside the number.
+    /// Returns a cell of hundredths of a per cent; a table shows «%» in the column's title, a figure by the number.
     static func percent(_ hundredths: Int?) -> ReportCell { ReportCell(fraction: hundredths, isPercent: true) }
     static func day(_ day: Day?) -> ReportCell { ReportCell(date: day) }
     static func pupil(_ id: UUID) -> ReportCell { ReportCell(pupilID: id) }
     static func birthday(of pupil: UUID) -> ReportCell { ReportCell(birthdayOf: pupil) }
     static func staff(_ ids: [UUID]) -> ReportCell { ReportCell(staffIDs: ids.isEmpty ? nil : ids) }
 
-    /// A result; as a number where it is one, so that an office program reckons with it.
+    /// Returns a cell for a result, numeric where possible so that spreadsheets can calculate with it.
     static func mark(_ value: String?) -> ReportCell {
         guard let value else { return .empty }
         let cell: ReportCell = Int(value).map { .number($0) } ?? .text(value)
         return cell.alarming(["2", "1", "незач", AssessmentRules.notAssessed].contains(value))
     }
 
-    /// The same as a link. Behind an empty cell or a count of 0 there is nothing.
+    /// Returns the cell as a link to `address`; an empty cell or a count of 0 gets no link.
     func opening(_ address: @autoclosure () -> String?) -> ReportCell {
         let isEmpty = words == nil && (whole ?? 0) == 0 && fraction == nil && date == nil && pupilID == nil && staffIDs == nil
         var cell = self

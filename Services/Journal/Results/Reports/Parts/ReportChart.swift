@@ -4,7 +4,7 @@ import Web
 struct ReportChart: Sendable, Equatable {
     struct Group: Sendable, Equatable {
         let label: String
-        /// In hundredths of a per cent, by series; nil where there is none.
+        /// The bars' values in hundredths of a per cent, one for each series; nil where there is no bar.
         let values: [Int?]
         let address: String?
 
@@ -18,7 +18,7 @@ struct ReportChart: Sendable, Equatable {
     let title: String
     let series: [String]
     let groups: [Group]
-    /// The value at the upper edge.
+    /// The top of the chart's scale, in hundredths of a per cent.
     let top: Int
 
     init(_ title: String, series: [String], groups: [Group], top: Int = 10000) {
@@ -29,7 +29,9 @@ struct ReportChart: Sendable, Equatable {
     }
 }
 
-/// A chart for the partial `reports/chart`. Across, everything is in per cent of the width, so letters keep their size on any screen.
+/// The geometry of a chart, for the partial `reports/chart`.
+///
+/// Horizontal positions are in per cent of the width, so letters keep their size on any screen.
 struct ChartDrawing: Encodable, Sendable, Equatable {
     struct Bar: Encodable, Sendable, Equatable {
         let x: String
@@ -44,7 +46,7 @@ struct ChartDrawing: Encodable, Sendable, Equatable {
         let label: String
         let address: String?
         let middle: String
-        /// Of many groups only some have room for their label.
+        /// Whether the group's label is drawn; with many groups only some have room.
         let isLabelled: Bool
         let bars: [Bar]
         let values: [String]
@@ -60,10 +62,10 @@ struct ChartDrawing: Encodable, Sendable, Equatable {
         let shade: Int
     }
 
-    /// In pixels from the upper edge; the template has the same.
+    /// The y of the bars' base in pixels from the top; the template has the same value.
     private static let baseline = 170
     private static let tallest = 150
-    /// In per cent of the width: the room of the scale's numbers.
+    /// The left margin for the scale's numbers, in per cent of the width.
     private static let margin = 10.0
     private static let shades = 4
     private static let labelLetters = 36

@@ -5,10 +5,10 @@ import Paper
 import Postgres
 import Web
 
-/// What stands above every report, for the partial `reports/head`: whom and which period it is about, and the ways to others.
+/// A report's header, for the partial `reports/head`: its classes and period, with links to other reports.
 struct ReportHead: Encodable, Sendable, Equatable {
     let heading: String
-    /// `7 «Б» · по состоянию на 20 ноября`.
+    /// The subtitle with scope and date: `7 «Б» · по состоянию на 20 ноября`.
     let about: String
     var periods: Pager?
     var switches: [LinkRow] = []
@@ -55,7 +55,7 @@ extension ReportHead {
             visit.tr("The period before"), after: step(at + 1), visit.tr("The period after"))
     }
 
-    /// The school with its parallels, and the classes of the chosen one.
+    /// Returns the rows of links that switch the level: the school and its grades, then the chosen grade's classes.
     private static func levels(_ scope: ReportScope, _ visit: Visit, address: (ReportLevel) -> String) -> [LinkRow] {
         let shown = Set(scope.classes.map(\.id))
         let classes = scope.schoolClasses.filter { !$0.hasEnded || shown.contains($0.id) }

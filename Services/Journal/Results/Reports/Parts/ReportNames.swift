@@ -6,7 +6,7 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// The names of everybody whom a report names, which make paper and page of it.
+/// The names and birthdays of the people in a report, with which its cells are rendered for paper and page.
 struct ReportNames: Sendable {
     private let pupils: [UUID: String]
     private let staff: [UUID: String]
@@ -27,7 +27,7 @@ struct ReportNames: Sendable {
         birthdays = born.isEmpty ? [:] : try Birthdays.of(born.sorted(), in: tx)
     }
 
-    /// Pupils by surname.
+    /// Returns the pupils sorted by surname.
     static func sorted(_ pupils: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
         try Directory.childrenBySurname(pupils.sorted(), in: tx).map(\.id)
     }
@@ -57,7 +57,7 @@ struct ReportNames: Sendable {
         }
     }
 
-    /// - Parameter notices: stand on the first sheet.
+    /// Converts a report's parts for printing, with `notices` on the first sheet.
     func paperParts(_ parts: [ReportPart], notices: [String], entry: String? = nil) -> [Paper.Part] {
         (parts.isEmpty ? [ReportPart()] : parts).enumerated().map { place, part in
             var blocks: [Paper.Block] = place == 0 ? notices.map { .notice($0) } : []
@@ -74,7 +74,7 @@ struct ReportNames: Sendable {
         }
     }
 
-    /// A few figures are lines; many stand in three columns.
+    /// Returns the figures as printed blocks: one line each for up to nine, else a table of three columns.
     private func blocks(of figures: [ReportFigure]) -> [Paper.Block] {
         let facts = figures.map { figure -> (title: String, value: Paper.Cell) in
             let shown = value(of: figure.cell)

@@ -16,7 +16,7 @@ struct ReportPupils {
         places = Dictionary(try ReportNames.sorted(Array(Set(pupils)), in: tx).enumerated().map { ($1, $0) }, uniquingKeysWith: { $1 })
     }
 
-    /// Rows of one pupil keep their order.
+    /// Returns the rows sorted by class and surname; rows of one pupil keep their order.
     func sorted<Row>(_ rows: [Row], by key: (Row) -> (pupil: UUID, schoolClass: UUID)) -> [Row] {
         rows.enumerated().map { index, row in
             let (pupil, schoolClass) = key(row)
@@ -26,7 +26,7 @@ struct ReportPupils {
 
     func sorted(_ pupils: [PeriodResults.Pupil]) -> [PeriodResults.Pupil] { sorted(pupils) { ($0.id, $0.classID) } }
 
-    /// His name, which leads to his report card.
+    /// Returns a pupil's name cell, linked to his report card if the user may open it.
     func name(_ pupil: UUID, of schoolClass: UUID) -> ReportCell {
         guard scope.mayOpen(pupil) else { return .pupil(pupil) }
         let period = classes[schoolClass]?.one.days.key

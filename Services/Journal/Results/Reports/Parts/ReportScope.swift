@@ -8,19 +8,21 @@ import Web
 struct ReportClass: Sendable {
     let plan: ClassPlan
     let parts: ResultParts
-    /// Its own part that ends within the report's period: the first half-year beside the second quarter. Nil where none does.
+    /// The class's own part that ends within the report's period; nil if none does.
+    ///
+    /// For example, it is the first half-year in a report of the second quarter.
     let part: ResultPart?
-    /// The days of that part; the report's own where there is none.
+    /// The days of `part`; the report's days if that is nil.
     let days: StudyPeriods.Period
     let counted: CountedDays
-    /// Who is in it at the end of these days.
+    /// The class's pupils at the end of `days`, or today while they last.
     let pupils: [UUID]
 
     var record: ClassRecord { plan.record }
     var id: UUID { record.id }
     var name: ClassName { record.name }
     var countingDay: Day { counted.end }
-    /// The part for which it has marks; the first grade has none.
+    /// The class's `part` if it gets marks; nil in the first grade.
     var markedPart: ResultPart? { name.grade > 1 ? part : nil }
 }
 
@@ -31,7 +33,7 @@ struct ReportScope: Sendable {
         let year: Int
         let part: String
         let grade: Int
-        /// The newest that is made.
+        /// The newest finished copy of the closing's reports; nil if there is none.
         let copy: UUID?
     }
 
@@ -40,16 +42,16 @@ struct ReportScope: Sendable {
     let school: SchoolRecord
     let level: ReportLevel
     let filter: ReportFilter
-    /// Whether it is for paper or a kept copy, which also have what is too long for a page.
+    /// Whether the report is for a file or a saved copy, which include what is too long for a page.
     let isWhole: Bool
-    /// Whether the reader may see all of the school.
+    /// Whether the user is a head of the school, who may see all of it.
     let isHead: Bool
     let timetable: SchoolTimetable
-    /// Of the level's grade; the common ones for a school.
+    /// The study periods of the level's grade; the school-wide ones for a level without a grade.
     let periods: StudyPeriods
     let parts: ResultParts
     let part: ResultPart
-    /// By name, as far as the filter leaves them.
+    /// The report's classes that pass the filter, sorted by name.
     private(set) var classes: [ReportClass] = []
     let stays: SchoolStays
     /// All classes that the school has had, by name.
@@ -68,10 +70,10 @@ struct ReportScope: Sendable {
         Dictionary(grouping: classes, by: \.name.grade).sorted { $0.key < $1.key }.map { (grade: $0.key, classes: $0.value) }
     }
 
-    /// By class.
+    /// The days that are counted, by class.
     var countedDays: [UUID: CountedDays] { Dictionary(classes.map { ($0.id, $0.counted) }, uniquingKeysWith: { $1 }) }
 
-    /// What a request asks for at a route of this level. The route has checked the school or class of its path.
+    /// Reads the scope from a request to a route of the level `door`, which has authorized the path's school or class.
     init(_ door: ReportLevel.Kind, isYearly: Bool = false, isWhole: Bool = false, _ visit: Visit, in tx: borrowing Transaction) throws {
         var address: ReportAddress
         switch door {
@@ -92,9 +94,9 @@ struct ReportScope: Sendable {
         try self.init(address, isWhole: isWhole, visit, in: tx)
     }
 
-    /// The caller has checked that the reader may see the address's level.
+    /// Reads the scope of an address; the caller has checked that the user may see its level.
     ///
-    /// - Parameter isAllowed: whether it has checked the year too. Otherwise a class's earlier pupils are for the heads alone.
+    /// - Parameter isAllowed: whether the caller checked the year too; if not, only heads see a class's earlier pupils.
     init(_ address: ReportAddress, isWhole: Bool = false, isAllowed: Bool = false, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let school = try Directory.school(address.school, in: tx) else { throw Problem.notFound }
         let (today, level) = (visit.today, address.level)
@@ -145,7 +147,7 @@ struct ReportScope: Sendable {
         classes = classes(in: part)
     }
 
-    /// The classes in any part of the scope's year.
+    /// Returns the scope's classes as they were in `part` of its year.
     func classes(in part: ResultPart) -> [ReportClass] {
         let days = parts.days(of: part)
         let isPast = year < periods.period(on: today).year
@@ -166,7 +168,7 @@ struct ReportScope: Sendable {
         }
     }
 
-    /// The schools in which the reader writes lessons; those with classes first.
+    /// Returns the schools in which the user records lessons, those with classes first.
     static func ownSchools(_ visit: Visit, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         let schools = try Directory.schools(Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).sorted(), in: tx)
         guard schools.count > 1 else { return schools }
@@ -174,7 +176,7 @@ struct ReportScope: Sendable {
         return schools.filter { classes[$0.id] != nil } + schools.filter { classes[$0.id] == nil }
     }
 
-    /// In one statement, for a report has few to spare.
+    /// Returns the school's ended classes and its closings, in one query because a report has few to spare.
     private static func endedClassesAndClosings(of school: UUID, today: Day, in tx: borrowing Transaction) throws -> ([UUID], [Closing]) {
         let rows = try tx.rows(
             """
@@ -206,7 +208,7 @@ struct ReportScope: Sendable {
     /// Whether a part of the scope's year has days left, and is not closed.
     func goesOn(_ part: ResultPart) -> Bool { today <= parts.days(of: part).lastDay && closings(of: classes(in: part)).isEmpty }
 
-    /// One for each parallel that has the period of these classes; none unless all of them are closed.
+    /// Returns the closing of each grade's period among `reported`; empty unless all of them are closed.
     private func closings(of reported: [ReportClass]) -> [Closing] {
         var found: [Closing] = []
         for (grade, classes) in Dictionary(grouping: reported, by: \.name.grade) {
@@ -218,7 +220,7 @@ struct ReportScope: Sendable {
         return found
     }
 
-    /// For a head, the way to a report as it was kept when the scope's one parallel was closed.
+    /// Returns the link to the report's copy saved at closing; only for a head, and for a scope of one closed grade.
     func copyLinks(_ report: any SchoolReport.Type, _ visit: Visit) -> [ReportLink] {
         guard isHead, report.isKept, level.kind == .parallel || level.kind == .schoolClass, let copy = ownClosings.first?.copy else {
             return []
@@ -235,7 +237,9 @@ struct ReportScope: Sendable {
         }
     }
 
-    /// A stay without a first day reaches back into every year. Results that were brought along say that he was in another grade then.
+    /// Returns the pupils whose results show that they were in another grade during `year`.
+    ///
+    /// A stay without a first day reaches back into every year, so only imported results reveal this.
     private static func pupilsOfOtherGrades(
         in classes: [ClassRecord], _ stays: SchoolStays, during year: StudyPeriods.Period, in tx: borrowing Transaction
     ) throws -> Set<UUID> {
@@ -256,10 +260,12 @@ struct ReportScope: Sendable {
 // MARK: - Addresses
 
 extension ReportScope {
-    /// Of the same level and period, without a filter.
+    /// The address of the reports of this level and period, without a filter.
     var address: ReportAddress { ReportAddress(school: school.id, level: level, year: year, part: part) }
 
-    /// The same days at another level: from a quarter one comes to the half-year that holds it, from a half-year to its last quarter.
+    /// Returns the address of the same period at another level.
+    ///
+    /// A quarter maps to the half-year that contains it, and a half-year to its last quarter.
     func address(at other: ReportLevel) -> ReportAddress {
         guard !days.isYear else {
             let grade = Self.grade(of: other, among: schoolClasses) ?? 0
@@ -274,7 +280,7 @@ extension ReportScope {
 
     func address(_ report: any SchoolReport.Type, at other: ReportLevel) -> String { address(at: other).page(report) }
 
-    /// The list behind a figure. What the page is narrowed to already stays.
+    /// Returns the address of the list behind a figure, adding `narrower` to the page's present filter.
     func address(_ report: any SchoolReport.Type, _ narrower: ReportFilter) -> String {
         var list = address
         list.filter = ReportFilter(
@@ -284,7 +290,7 @@ extension ReportScope {
         return list.page(report)
     }
 
-    /// Whether the reader may still open the pages of a pupil: he has not left the reader's class, or a head's school.
+    /// Returns whether the user may open a pupil's pages: the pupil is still in his class or, for a head, his school.
     func mayOpen(_ pupil: UUID) -> Bool {
         guard let stay = stays.byPupil[pupil]?.last, stay.until == nil else { return false }
         return isHead ? stay.schoolID == school.id : level == .schoolClass(stay.classID)
@@ -296,7 +302,7 @@ extension ReportScope {
 extension ReportScope {
     static func title(ofGrade grade: Int, _ visit: Visit) -> String { visit.tr("Classes of grade %@", grade) }
 
-    /// `7 «Б»`, `7-е классы`, `Вся школа`.
+    /// Returns the name of the scope's classes: `7 «Б»`, `7-е классы`, `Вся школа`.
     func title(_ visit: Visit) -> String {
         if let id = filter.schoolClass, let one = classes.first(where: { $0.id == id }) { return one.name.text }
         if let grade = filter.grade { return Self.title(ofGrade: grade, visit) }
@@ -308,14 +314,14 @@ extension ReportScope {
         }
     }
 
-    /// With its year: `2 четверть 2026/27`, `2026/27 учебный год`.
+    /// Returns the period's title with its year: `2 четверть, 2026/27 учебный год`, `2026/27 учебный год`.
     func periodTitle(_ visit: Visit) -> String {
         let years = parts.year.title(visit)
         guard days.isYear else { return "\(visit.format.term(days.name)), \(years)" }
         return part == .year ? years : "\(parts.title(part, visit)), \(years)"
     }
 
-    /// What must not be overlooked in any report of this scope.
+    /// Returns the warnings for any report of this scope: a closed or unfinished period, and uncounted pupils.
     func notices(_ visit: Visit) -> [String] {
         var notices: [String] = []
         if !ownClosings.isEmpty {

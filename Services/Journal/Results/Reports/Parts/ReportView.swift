@@ -7,7 +7,7 @@ struct ReportView: Encodable, Sendable, Equatable {
     struct Cell: Encodable, Sendable, Equatable {
         let text: String
         let address: String?
-        /// The classes of its element.
+        /// The CSS classes of the cell's element.
         let style: String
     }
 
@@ -31,14 +31,14 @@ struct ReportView: Encodable, Sendable, Equatable {
 
     struct Table: Encodable, Sendable, Equatable {
         let title: String
-        /// Its name for those who hear the page.
+        /// The table's caption for screen readers.
         let caption: String
         /// The title of the column that names the rows.
         let corner: String
         let columns: [Column]
         let rows: [Row]
         let isNumbered: Bool
-        /// How many rows it has, where they do not all fit into its frame.
+        /// The note with the number of rows, for a table that scrolls; nil if all rows fit.
         let extent: String?
         let isFolded: Bool
     }
@@ -56,7 +56,7 @@ struct ReportView: Encodable, Sendable, Equatable {
     var head: ReportHead
     private(set) var links: [ReportLink]
     let chart: ChartDrawing?
-    /// None where there is nothing to count.
+    /// The parts that have figures or rows; empty if the report has no data.
     let parts: [Part]
 
     init(_ report: any SchoolReport.Type, _ scope: ReportScope, _ body: ReportBody, _ visit: Visit, in tx: borrowing Transaction) throws {

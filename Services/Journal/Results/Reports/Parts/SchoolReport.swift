@@ -1,9 +1,9 @@
 import Postgres
 import Web
 
-/// A report that is computed for a class, a parallel or a school. Its page, its files and its kept copies all come from ``read``.
+/// A report that is computed for a class, a grade or a school; its page, files and saved copies all use ``read``.
 protocol SchoolReport: SendableMetatype {
-    /// Its name in addresses and in kept copies.
+    /// The report's identifier in addresses and saved copies.
     static var key: String { get }
     static var levels: Set<ReportLevel.Kind> { get }
     /// Whether it is always about a whole year.
@@ -12,15 +12,15 @@ protocol SchoolReport: SendableMetatype {
     static var isKept: Bool { get }
 
     static func title(_ visit: Visit) -> String
-    /// Where it has another name at some level.
+    /// Returns the report's title at a level; by default the same at all levels.
     static func title(at level: ReportLevel, _ visit: Visit) -> String
-    /// What one finds in it, in a line.
+    /// Returns a one-line description of what the report contains.
     static func purpose(_ visit: Visit) -> String
     /// The report, or the list behind one of its figures where the scope's filter names one.
     static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody
-    /// What stands on the page of all reports.
+    /// Returns the report's chart for the page that lists all reports; nil if it has none.
     static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart?
-    /// The address of a page of its own; nil for the common one.
+    /// Returns the address of the report's dedicated page; nil to use the common `ReportPage`.
     static func page(at address: ReportAddress) -> String?
 }
 

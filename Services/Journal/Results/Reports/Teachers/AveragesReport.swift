@@ -47,7 +47,7 @@ struct AveragesReport: SchoolReport {
     static func purpose(_ visit: Visit) -> String { visit.tr("Marks that are higher or lower than their averages") }
 
     private let scope: ReportScope
-    /// By ``ReportedSubject``, one for each of its pupils. Several rows and totals count the same line.
+    /// One line for each pupil, by ``ReportedSubject``; several rows and totals count the same line.
     private let bySubject: [ObjectIdentifier: [Line]]
     private let visit: Visit
 

@@ -3,16 +3,17 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What stands behind the results of a period: each pupil's averages by subject, as his report card has them. For a year, an examination
-/// and a final mark, it is the mean of his marks of the periods (FM-5).
+/// Each pupil's averages by subject in a period, as his report card has them.
+///
+/// For a year, an examination and a final mark, the average is the mean of his period marks (FM-5).
 struct PeriodAverages: Sendable {
     struct Averages: Sendable, Equatable {
         let weighted: Average
-        /// In hundredths, with all weights taken as 1.
+        /// The unweighted average, in hundredths.
         let plain: Int?
         /// The mark that follows from the average.
         let mark: String?
-        /// Whether the school's rules ask for more marks.
+        /// Whether the pupil has fewer marks than the school's rules require.
         let isThin: Bool
     }
 
@@ -50,7 +51,9 @@ struct PeriodAverages: Sendable {
         none = Averages(weighted: Average(), plain: nil, mark: nil, isThin: fewest > 0)
     }
 
-    /// The marks that ``WorkMark/countedNumber`` counts, with weights in sixths of a tenth: given ones, owed ones and another school's.
+    /// Returns the query for the marks that ``WorkMark/countedNumber`` counts: given, owed and from another school.
+    ///
+    /// Its weights are in sixths of a tenth.
     private static func marks(of classes: [ReportClass], _ subject: String?, _ days: ClosedRange<Day>, today: Day) -> SQL {
         let (pupils, from, to) = (classes.flatMap(\.pupils), days.lowerBound, days.upperBound)
         let own: SQL = "person_id = any(\(pupils)) and lesson_day between \(from) and \(to) and not ended"

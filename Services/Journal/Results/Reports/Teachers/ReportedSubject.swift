@@ -18,16 +18,16 @@ final class ReportedSubject: Sendable {
     /// Nil for the whole class.
     let group: UUID?
     let subject: String
-    /// `7 «Б» Биология`; `7 «Б», 1 группа Английский язык`.
+    /// The class or group with the subject: `7 «Б» Биология`; `7 «Б», 1 группа Английский язык`.
     let title: String
     /// Whoever taught it on a day of the period.
     let teachers: [UUID]
-    /// Those of the class at the period's end.
+    /// The pupils who learn the subject in this class or group at the period's end.
     let pupils: [PeriodResults.Pupil]
-    /// By the timetable until today, and those that are written down.
+    /// The number of timetabled lessons through today; `held` is the number of recorded ones.
     let scheduled: Int
     let held: Int
-    /// Whether the reader may open its gradebook.
+    /// Whether the user may open the subject's gradebook.
     let isOpen: Bool
 
     private init(
@@ -38,10 +38,10 @@ final class ReportedSubject: Sendable {
         (self.teachers, self.pupils, self.scheduled, self.held, self.isOpen) = (teachers, pupils, scheduled, held, isOpen)
     }
 
-    /// The group, or the class where it learns as a whole.
+    /// The identifier of the group, or of the class if it learns as a whole.
     var learners: UUID { group ?? schoolClass.id }
 
-    /// What narrows a list to it.
+    /// The filter that narrows a list to this subject and group.
     var filter: ReportFilter { ReportFilter(schoolClass: schoolClass.id, subject: subject, group: learners) }
 
     var resultsAddress: String? {
@@ -50,7 +50,9 @@ final class ReportedSubject: Sendable {
         }
     }
 
-    /// Those of a scope, as far as its filter leaves them. A teacher's own are those that he taught then and may write in today.
+    /// Returns the subjects that pass the scope's filter, with the period's results.
+    ///
+    /// A teacher's own subjects are those that he taught then and may still write in today.
     static func all(in scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> (
         all: [ReportedSubject], results: PeriodResults
     ) {
@@ -95,14 +97,14 @@ final class ReportedSubject: Sendable {
         return (all, results)
     }
 
-    /// The group in which a pupil learns on a day. Schools place pupils late, so one who has none yet counts in his next.
+    /// Returns a pupil's group on a day, or his next one if he has none yet, because schools place pupils late.
     private static func part(of pupil: UUID, among parts: [SchoolTimetable.Part], on day: Day, _ groups: OwnGroups) -> UUID? {
         guard !parts.isEmpty else { return nil }
         let own = groups.stays(of: pupil).filter { stay in day <= (stay.until ?? day) && parts.contains { $0.id == stay.groupID } }
         return own.min { ($0.from ?? day) < ($1.from ?? day) }?.groupID ?? parts.first(where: \.isWhole)?.id
     }
 
-    /// All that the timetable has in the period, each with its lessons until today.
+    /// Returns the number of timetabled lessons through today for each subject and group of the period.
     private static func scheduled(_ one: ReportClass, _ scope: ReportScope) -> [Key: Int] {
         var counts: [Key: Int] = [:]
         let days = one.days
@@ -114,7 +116,9 @@ final class ReportedSubject: Sendable {
         return counts
     }
 
-    /// By class, then by group or that class, then by subject. What several classes have together stands in the journal of the first.
+    /// Returns the numbers of recorded lessons by class, then by group (or the class itself), then by subject.
+    ///
+    /// A lesson that several classes share is stored in the journal of the first.
     private static func held(_ classes: [ReportClass], _ scope: ReportScope, in tx: borrowing Transaction) throws -> [UUID: [UUID: [String:
         Int]]]
     {
@@ -141,14 +145,14 @@ final class ReportedSubject: Sendable {
     }
 }
 
-/// Who taught what when, and what of it the reader is shown.
+/// The teaching assignments of a scope's groups, which decide the subjects that the user is shown and may open.
 private struct SubjectStaff {
     private let scope: ReportScope
-    /// By group.
+    /// The teaching assignments with their dates, by group.
     private let spans: [UUID: [GroupPeople.Teacher]]
-    /// Nil for a head, who opens everything.
+    /// The user's rights in groups; nil for a head, who may open every gradebook.
     private let powers: GroupPowers?
-    /// The classes that the reader leads: what nobody teaches there is his own.
+    /// The classes whose class teacher the user is; their subjects without a teacher count as his own.
     private let led: Set<UUID>
 
     init(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Отчёт учителя-предметника»: for each group how many have which mark, the three figures, and how far its lessons are.
+/// «Отчёт учителя-предметника»: each group's counts of marks, rates of `Figures`, and progress with its lessons.
 struct TeacherReport: SchoolReport, Sendable {
     static let key = "teacher"
     static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
@@ -17,7 +17,7 @@ struct TeacherReport: SchoolReport, Sendable {
     let taught: [ReportedSubject]
     let subjects: SubjectFigures
     private let results: PeriodResults
-    /// By group or class, and subject.
+    /// The progress of lesson plans, by group or class and then by subject.
     private let plans: [UUID: [String: PlanProgress]]
 
     init(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {

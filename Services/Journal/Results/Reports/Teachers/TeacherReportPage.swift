@@ -5,21 +5,22 @@ import Paper
 import Postgres
 import Web
 
-/// The subject teacher's report of the reader's groups; a head's is that of the school. The page shows `report`, which is about his first
-/// school; programs also get the groups of all his schools as rows.
+/// The subject teacher's report of the user's groups, or of the whole school for a head.
+///
+/// The page shows `report`, which covers the user's first school; the JSON's `rows` cover all his schools.
 struct TeacherReportPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let address: String
-        /// How many have each of the page's ``values``.
+        /// The number of pupils with each of the page's ``values``.
         let counts: [Int]
         let average: String
         let passed: String
         let quality: String
         let degree: String
-        /// `17 из 18`.
+        /// Lessons held out of those timetabled: `17 из 18`.
         let lessons: String
-        /// `не выставлено 3 оценки`; nil when none is missing.
+        /// The count of missing results as text, `не выставлено 3 оценки`; nil when none is missing.
         let missing: String?
     }
 
@@ -33,7 +34,7 @@ struct TeacherReportPage: Page {
     let rows: [Row]
     /// All rows, or those of one class where they are many.
     let listed: [Row]
-    /// Where that class is chosen.
+    /// The field that chooses the class of `listed`; nil when all rows are listed.
     let choosing: Field?
     let periodKey: String
     let reports: OwnReports
@@ -49,7 +50,7 @@ extension TeacherReportPage {
         try await database.read { try TeacherReportPage(ofSchools(visit, isWhole: false, in: $0), visit, in: $0) }
     }
 
-    /// With a part for each of his schools.
+    /// Returns the report as a document, with a part for each of the user's schools.
     static func paper(_ visit: Visit, _ database: Database) async throws -> Paper {
         try await database.read { tx in
             let all = try ofSchools(visit, isWhole: true, in: tx)

@@ -6,7 +6,7 @@ import Web
 struct TeacherRows {
     struct Row {
         let taught: [ReportedSubject]
-        /// What narrows a list to it.
+        /// The filter that narrows a list to this row.
         let filter: ReportFilter
 
         /// Each pupil once in each subject, also where he has it both with his class and with his group.
@@ -14,9 +14,9 @@ struct TeacherRows {
             byLearner { one in one.pupils.map { (pupil: $0, taught: one) } }
         }
 
-        /// Something about each of the ``learners``.
+        /// Returns one value for each of the ``learners``, skipping a pupil's repeats in a subject.
         ///
-        /// - Parameter facts: one for each pupil of a subject, in their order.
+        /// - Parameter facts: returns one value for each pupil of a subject, in the pupils' order.
         func byLearner<Fact>(_ facts: (ReportedSubject) -> [Fact]) -> [Fact] {
             var known: [String: Set<UUID>] = [:]
             var found: [Fact] = []
@@ -41,7 +41,7 @@ struct TeacherRows {
         }
     }
 
-    /// The list of all groups, which a school's page has only behind its totals.
+    /// The name of the list of all groups, which a school's page offers only as a link from its totals.
     static let list = "groups"
 
     let report: any SchoolReport.Type
@@ -51,10 +51,12 @@ struct TeacherRows {
 
     var all: Row { Row(taught: taught, filter: ReportFilter()) }
 
-    /// A school has too many groups for a page.
+    /// Whether the table of groups is shown; the unfiltered page of a whole school has too many.
     var listsGroups: Bool { scope.level != .school || scope.isWhole || scope.filter != ReportFilter() }
 
-    /// - Parameter cells: those behind a row's title.
+    /// Returns the tables by teacher, by subject and by group that the scope's level shows.
+    ///
+    /// - Parameter cells: makes the cells that follow a row's title.
     func tables(columns: [ReportColumn], in tx: borrowing Transaction, cells: (Row) -> [ReportCell]) throws -> [ReportTable] {
         func table(_ title: String, _ first: String, _ rows: [(title: ReportCell, row: Row)], isFolded: Bool) -> ReportTable {
             let total = rows.count > 1 ? [ReportRow([.text(visit.tr("In all"))] + cells(all), isTotal: true)] : []
@@ -83,13 +85,13 @@ struct TeacherRows {
     /// The one teacher whom the report is about.
     private var teacher: UUID? { scope.filter.teacher.flatMap { id in taught.contains { $0.teachers.contains(id) } ? id : nil } }
 
-    /// Names that teacher to a reader other than himself.
+    /// Returns the figure that names the report's one teacher; empty without one, or in a teacher's own report.
     func naming() -> [ReportFigure] {
         guard let teacher, scope.level != .own else { return [] }
         return [ReportFigure(visit.tr("Teacher"), .staff([teacher]))]
     }
 
-    /// The report of one teacher is signed by him.
+    /// Returns the signatures of a report about one teacher, who signs it himself; empty for other reports.
     func signatures(in tx: borrowing Transaction) throws -> [ReportSignature] {
         guard let teacher else { return [] }
         return try ReportSigners(scope, visit, in: tx).of(teachers: [teacher])
