@@ -1,12 +1,14 @@
 import Web
 
-/// The weighted average of some marks as an exact fraction (FM-1). Proposals compare the fraction; only the shown number is rounded.
+/// The weighted average of some marks as an exact fraction (FM-1).
+///
+/// Proposals compare the fraction; only the shown number is rounded.
 struct Average: Sendable, Equatable {
-    /// The marks, each times its weight in tenths; both in ``unit``s of them.
+    /// The sum of each mark times its weight in tenths; this and `weights` are scaled by ``unit``.
     private(set) var sum = 0
     /// The weights, in tenths.
     private(set) var weights = 0
-    /// Attempts that share a weight make it a fraction: then everything is counted in sixths.
+    /// The scale of `sum` and `weights`: 1, or 6 once attempts share a weight, so that shares stay whole numbers.
     private(set) var unit = 1
     /// How many marks count.
     private(set) var count = 0
@@ -22,7 +24,7 @@ struct Average: Sendable, Equatable {
         for mark in marks { add(mark) }
     }
 
-    /// From what a statement has added up, with weights in sixths of a tenth.
+    /// Creates an average from totals that a SQL query computed, with weights in sixths of a tenth.
     init(sum: Int, sixths: Int, count: Int, by rules: AssessmentRules) {
         (self.sum, weights, unit, self.count, thresholds) = (sum, sixths, 6, count, rules.thresholds)
     }
@@ -34,7 +36,9 @@ struct Average: Sendable, Equatable {
         if mark.sharers > 1, mark.attempt > 1, mark.tenths > 0 { count -= 1 }
     }
 
-    /// - Parameter sharers: how many marks have the weight together: one to three.
+    /// Adds a mark with a weight in tenths.
+    ///
+    /// - Parameter sharers: how many marks, one to three, share that weight equally.
     mutating func add(_ mark: Int, tenths: Int, sharedBy sharers: Int = 1) {
         guard tenths > 0 else { return }
         if sharers > 1, unit == 1 { (sum, weights, unit) = (sum * 6, weights * 6, 6) }
@@ -43,20 +47,22 @@ struct Average: Sendable, Equatable {
         count += 1
     }
 
-    /// `170/40`: sum and weights in tenths.
+    /// The exact average as text, sum over weights in tenths: `170/40`.
     var fraction: String { unit == 1 ? "\(sum)/\(weights)" : "\(Double(sum) / Double(unit))/\(Double(weights) / Double(unit))" }
 
-    /// Rounded half up, but never up to a threshold that the fraction does not reach: 4.495 is 4.49. Nil where nothing counts.
+    /// The average in hundredths; nil if no mark counts.
+    ///
+    /// It is rounded half up, but never up to a threshold that the fraction does not reach: 4.495 is 4.49.
     var hundredths: Int? {
         guard weights > 0 else { return nil }
         let rounded = (sum * 200 + weights) / (2 * weights)
         return thresholds.contains(rounded) && !reaches(rounded) ? rounded - 1 : rounded
     }
 
-    /// Whether it is at least so many hundredths, without any rounding.
+    /// Returns whether the exact, unrounded average is at least `hundredths`.
     func reaches(_ hundredths: Int) -> Bool { weights > 0 && sum * 100 >= hundredths * weights }
 
-    /// `4,25`; nil where nothing counts.
+    /// Returns the rounded average as text, `4,25`; nil if no mark counts.
     func text(_ language: Language) -> String? { hundredths.map { Self.text(hundredths: $0, language) } }
 
     static func text(hundredths: Int, _ language: Language) -> String {

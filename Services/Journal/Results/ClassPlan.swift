@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What results ask of a class's timetable.
+/// A class's timetable as results need it: its periods, subjects and lessons.
 struct ClassPlan: Sendable {
     let record: ClassRecord
     let timetable: SchoolTimetable
@@ -23,13 +23,13 @@ struct ClassPlan: Sendable {
 
     var periods: StudyPeriods { StudyPeriods(timetable.calendar, grade: record.name.grade, today: today) }
 
-    /// The same with the subjects of a year that the school has left behind; any other year has today's.
+    /// Returns the plan with the subjects of `year` if the school has changed year since; otherwise today's plan.
     func during(_ year: Int) -> ClassPlan {
         guard timetable.calendar.turns[year] != nil, let then = Day(year: year, month: 9, day: 1) else { return self }
         return ClassPlan(record, timetable, today: then)
     }
 
-    /// What the class learns as a whole or in its groups, in the alphabet.
+    /// The subjects that the class learns as a whole or in groups, in alphabetical order.
     var subjects: [String] { Self.subjects(of: record.id, timetable, today: today) }
 
     static func subjects(of schoolClass: UUID, _ timetable: SchoolTimetable, today: Day) -> [String] {
@@ -37,21 +37,21 @@ struct ClassPlan: Sendable {
         return Set(parts.flatMap { timetable.subjects(of: schoolClass, part: $0, inYearWith: today) }).sorted()
     }
 
-    /// What a part of it learns by itself.
+    /// Returns the subjects that one group of the class learns separately.
     func subjects(of group: UUID) -> [String] { timetable.subjects(of: record.id, part: group, inYearWith: today) }
 
-    /// The lessons of a day by their numbers; groups learn at one hour.
+    /// Returns the distinct lesson numbers of a day; groups that learn at the same hour count once.
     func numbers(on day: Day) -> [Int] { Set(timetable.slots(of: record.id, on: day).map(\.number)).sorted() }
 
-    /// The hours of a subject on a day, whichever groups learn there.
+    /// Returns a subject's lessons on a day, one for each hour however many groups learn then.
     ///
-    /// - Parameter group: the one whose hours they are; nil for the whole class.
+    /// - Parameter group: the group whose lessons are wanted; nil for the whole class.
     func lessons(of subject: String, to group: UUID? = nil, on day: Day) -> [LessonKey] {
         let slots = timetable.slots(of: record.id, on: day).filter { $0.subject == subject && (group == nil || $0.part?.id == group) }
         return Set(slots.map(\.number)).sorted().map { LessonKey(classID: record.id, day: day, number: $0, groupID: group) }
     }
 
-    /// By subject, how many hours it has on some days, whichever groups learn there.
+    /// Returns each subject's number of lessons on `days`; groups that learn at the same hour count once.
     func lessonCounts(on days: [Day]) -> [String: Int] {
         var counts: [String: Int] = [:]
         for day in days {

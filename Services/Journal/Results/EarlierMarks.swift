@@ -2,18 +2,18 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The marks with which a pupil came from a school that has no journal here (FM-8): of one subject, as its last page had them.
+/// A pupil's marks in one subject, copied from the last page of a former school that has no journal here (FM-8).
 struct EarlierMarks: Sendable, Equatable {
     let personID: UUID
     let subject: String
-    /// His last day there.
+    /// The pupil's last day at the other school.
     let day: Day
     let school: String
     let marks: [String]
     let by: String
     let at: Date
 
-    /// The most marks of a subject.
+    /// The maximum number of marks in one subject.
     static let maximumCount = 60
 
     static func of(
@@ -26,7 +26,7 @@ struct EarlierMarks: Sendable, Equatable {
             """, as: EarlierMarks.self)
     }
 
-    /// What follows `from` in a statement that reads them.
+    /// Returns the table and `where` clause that select these pupils' earlier marks, to follow `from` in a query.
     static func rows(of people: [UUID], subject: String?, from: Day, to: Day) -> SQL {
         """
         earlier_mark
@@ -34,10 +34,10 @@ struct EarlierMarks: Sendable, Equatable {
         """
     }
 
-    /// As they are typed: `5 4 4 3`.
+    /// The marks joined by spaces, as they are typed: `5 4 4 3`.
     var text: String { marks.joined(separator: " ") }
 
-    /// What somebody has typed, with whatever signs between the marks; nil where one of them is none.
+    /// Parses marks separated by spaces, commas, semicolons or slashes; nil if one is invalid or they are too many.
     static func read(_ text: String, by rules: AssessmentRules) -> [String]? {
         let words = text.split { $0.isWhitespace || ",;/".contains($0) }.map(String.init).map { word in
             CellMarks.value(word).flatMap { MarkValue($0)?.scale == .five && rules.gives($0) ? $0 : nil }
@@ -46,7 +46,7 @@ struct EarlierMarks: Sendable, Equatable {
         return marks.count == words.count && marks.count <= maximumCount ? marks : nil
     }
 
-    /// Each of them among the marks of his lessons.
+    /// The marks as `WorkMark`s of weight 1, so that they count beside the marks of the pupil's lessons.
     var works: [WorkMark] {
         let id = UUID.derived(from: personID, "earlier marks \(subject) \(day)")
         return marks.enumerated().map { index, value in

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Saves the marks of one subject, or takes them away.
+/// Handles the form that saves or deletes a pupil's marks from another school in one subject.
 struct EarlierMarksForm {
     struct Fields: Inputs {
         let subject = Input.storedName("subject", .tr("Subject")).explained(.tr("Choose a subject."))

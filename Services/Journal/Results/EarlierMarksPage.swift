@@ -11,7 +11,7 @@ struct EarlierMarksPage: Page {
         let subject: String
         let marks: String
         let detail: String
-        /// Nil where others teach the subject.
+        /// The address of the form that corrects the marks; nil unless the user teaches the subject.
         let correction: String?
     }
 
@@ -57,7 +57,7 @@ extension EarlierMarksPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
-    /// The pupil, what of his the reader teaches, and what he has brought this year.
+    /// The page's data: the pupil, the subjects that the user teaches him, and his earlier marks of this year.
     struct Reading: Sendable {
         let child: ChildRecord
         let home: ClassRecord

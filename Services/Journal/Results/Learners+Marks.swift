@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 
 extension Learners {
-    /// The marks of the listed pupils in a subject and period, by pupil. Those that somebody got elsewhere after he had left are left out.
+    /// Returns the listed pupils' marks in a subject and period, by pupil, except those given elsewhere after leaving.
     func marks(in subject: String, of period: StudyPeriods.Period, today: Day, in tx: borrowing Transaction) throws -> [UUID: [WorkMark]] {
         let all = try WorkMark.of(pupils, subject: subject, from: period.starts, to: period.ends, today: today, in: tx)
         let later = all.filter { roll.hasGone($0.personID, by: $0.day) }.map(\.lessonID)
@@ -15,8 +15,10 @@ extension Learners {
         return Dictionary(grouping: all.filter { !roll.hasGone($0.personID, by: $0.day) || own.contains($0.lessonID) }, by: \.personID)
     }
 
-    /// The same with the pupils whose result of a period is set here: those who were here at its end (LS-2), and those who came later
-    /// in that year without having been in any class then, because their result is typed in from the papers they bring.
+    /// Returns these learners narrowed to the pupils whose result of `period` is set in this class or group.
+    ///
+    /// They are the pupils on the roll at its end (LS-2), and those who came later that year and were in no class then,
+    /// whose result is typed in from their former school's papers.
     func assessed(for period: StudyPeriods.Period, of year: StudyPeriods.Period, today: Day, in tx: borrowing Transaction) throws
         -> Learners
     {

@@ -14,7 +14,7 @@ struct PublishAverages: RepeatedWork {
     static let name = "averages"
     /// How far back the steps of an average are published, in days: a weekly letter needs the average of a week ago.
     static let days = 14
-    /// Pupils of one transaction.
+    /// How many pupils one transaction takes from each of the two queues: stale averages and due recounts.
     private static let portion = 30
 
     let database: Database
@@ -24,7 +24,7 @@ struct PublishAverages: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: of how many pupils the averages were published.
+    /// - Returns: the number of pupils whose averages were published.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let due: SQL = "select person_id from stale_average union select person_id from pupil_average where recount_at <= \(now)"
@@ -39,7 +39,7 @@ struct PublishAverages: RepeatedWork {
         }
     }
 
-    /// Notes pupils who have changed class or school, and with that perhaps periods and rules.
+    /// Marks as stale the averages of pupils who changed class or school, and so perhaps periods and rules.
     static func recount(_ pupils: [UUID], in tx: borrowing Transaction) throws {
         let present = try Directory.children(pupils, in: tx).filter { !$0.hasLeft }.map(\.id)
         guard !present.isEmpty else { return }
@@ -51,7 +51,7 @@ struct PublishAverages: RepeatedWork {
             """)
     }
 
-    /// For `republish`.
+    /// Returns one page of the stored averages as events, ordered by pupil, for `republish`.
     static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [AveragesChanged] {
         try tx.rows(
             """
@@ -61,7 +61,9 @@ struct PublishAverages: RepeatedWork {
         ).map { person, version, averages in AveragesChanged(personID: person, version: version, averages: averages.value) }
     }
 
-    /// Nil when nobody is left, or another copy is at work.
+    /// Recounts the next batch of pupils and returns how many were published.
+    ///
+    /// Returns nil when no pupil is left or another replica is at work.
     private func publishNext(of chosen: ItemFilter, at now: Date, in tx: borrowing Transaction) throws -> Int? {
         // Two at once could publish the older average under the higher version.
         let isLocked = try tx.first("select pg_try_advisory_xact_lock(hashtext('pupil_average'))", as: Bool.self) ?? false
@@ -128,7 +130,7 @@ struct PublishAverages: RepeatedWork {
         return states.filter { $0.version != known[$0.personID]?.version ?? 0 }
     }
 
-    /// The average of each subject after each day of its marks, by subject.
+    /// Returns each subject's running average after each day with marks, sorted by subject.
     static func averages(of marks: [WorkMark], in period: StudyPeriods.Period, by rules: AssessmentRules, today: Day) -> [SubjectAverage] {
         let counted = marks.filter { !$0.isHomework && period.starts <= $0.day && $0.day <= period.ends }
         return Dictionary(grouping: counted, by: \.subject).sorted { $0.key < $1.key }.compactMap { subject, own in

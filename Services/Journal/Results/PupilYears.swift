@@ -6,12 +6,12 @@ import Postgres
 /// A pupil's school years, each cut into the periods of the grade and school in which he spent it.
 struct PupilYears: Sendable {
     let periods: StudyPeriods
-    /// His classes of past years, where they are known.
+    /// The pupil's class in each past year for which it is known.
     private let classes: [Int: ClassName]
     private let present: ClassName?
     private let pastYears: Set<Int>
 
-    /// - Parameter calendar: of his present school.
+    /// - Parameter calendar: the calendar of the pupil's present school.
     init(of child: ChildRecord, _ calendar: SchoolCalendar, today: Day, in tx: borrowing Transaction) throws {
         let now = StudyPeriods(calendar, grade: child.className?.grade, today: today)
         let stays = try Directory.stays(ofPupils: [child.id], in: tx)
@@ -57,17 +57,18 @@ struct PupilYears: Sendable {
         self.classes = classes
     }
 
-    /// His class in a year; nil for a year that he spent before the school's records began.
+    /// Returns the pupil's class in a year; nil for a year before the school's records began.
     func className(in year: Int) -> ClassName? { pastYears.contains(year) ? classes[year] : present }
 
-    /// Where he was in May of a school year, or else the nearest place after that.
+    /// Returns the pupil's stay on 1 May of a school year, or else the next one, or else his last.
     private static func stay(in year: Int, among stays: [ClassStay]) -> ClassStay? {
         guard let may = Day(year: year + 1, month: 5, day: 1) else { return stays.last }
         return stays.first { ($0.until ?? may) >= may } ?? stays.last
     }
 
-    /// The earliest school year in which he certainly was in that class. July and August belong to the year before, and so does the
-    /// autumn until the school has changed its year.
+    /// Returns the earliest school year in which the pupil certainly was in the stay's class.
+    ///
+    /// July and August belong to the year before, and so does the autumn until the school has changed its year.
     private static func firstKnownYear(of stay: ClassStay, _ calendar: SchoolCalendar, today: Day) -> Int {
         if let from = stay.from { return StudyPeriods.year(of: from) }
         let last = stay.until ?? today

@@ -1,7 +1,7 @@
 import Spreadsheet
 
 extension Spreadsheet.Cell {
-    /// A mark as a number, so that an office program reckons with it; what is no number as a word.
+    /// Returns a cell for a mark: a number where possible, so that spreadsheets can calculate with it, else text.
     static func mark(_ value: String?) -> Spreadsheet.Cell {
         guard let value else { return .empty }
         guard let number = Int(value) else { return .text(value) }

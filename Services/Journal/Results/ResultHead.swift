@@ -4,9 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// The head of a family's page of results: whose it is, the period, and the links to other periods, children and tabs.
+/// The head of a family's page of results: the child, the period, and links to other periods, children and tabs.
 ///
-/// The partial `results/head` draws it. A page copies the values into properties of its own, because they are top-level fields of its JSON.
+/// The partial `results/head` draws it. A page copies the values into properties of its own, because they are top-level
+/// fields of its JSON.
 struct ResultHead: Sendable {
     let shown: ChildPeriod
     let heading: ChildHeading
@@ -49,7 +50,7 @@ struct ResultHead: Sendable {
     /// Whether the reader has a permission about this child.
     func may(_ permission: Permission) -> Bool { powers.may(permission, shown.child.id) }
 
-    /// For the family of a pupil who has left a school or has an order to: the address of his papers.
+    /// Returns the address of the papers of a pupil who leaves or has left a school; nil except for him and his family.
     func leavingPapers(isOrdered: Bool = false, in tx: borrowing Transaction) throws -> String? {
         let child = shown.child
         guard isFamily else { return nil }

@@ -1,19 +1,19 @@
 import Kernel
 import Web
 
-/// After which parts of its years a parallel is assessed: the school's terms, or for the oldest, who have half-years, two of four.
+/// The grading periods of a grade's school years: the school's terms or, for the oldest grades, half-years.
 struct StudyPeriods: Sendable, Equatable {
     struct Period: Sendable, Hashable {
-        /// In which the school year began.
+        /// The calendar year in which the school year began.
         let year: Int
-        /// From 1; 0 for the year as a whole.
+        /// The period's number in its year, from 1; 0 for the year as a whole.
         let number: Int
-        /// As the school calls it; empty for a whole year.
+        /// The school's name for the period; empty for a whole year.
         let name: String
         /// The first and the last day by the calendar.
         let firstDay: Day
         let lastDay: Day
-        /// Days between two parts belong to the one before: a school day may be moved into the holidays.
+        /// The period's bounds including the holidays after it, since a school day may be moved into them.
         let starts: Day
         let ends: Day
 
@@ -21,20 +21,20 @@ struct StudyPeriods: Sendable, Equatable {
 
         var part: ResultPart { isYear ? .year : .period(number) }
 
-        /// `2026-2`, and `2026` for a whole year.
+        /// The period's identifier in addresses: `2026-2`, and `2026` for a whole year.
         var key: String { isYear ? "\(year)" : "\(year)-\(number)" }
 
         /// The day whose pupils count for the period: its last, or today while it lasts.
         func countingDay(today: Day) -> Day { min(lastDay, max(today, firstDay)) }
     }
 
-    /// From which grade on a year of four terms is assessed twice.
+    /// The first grade in which a year of four terms is assessed in two half-years.
     static let firstGradeWithHalves = 10
 
-    /// In their order; after the parts of a year the year itself.
+    /// All periods in order of time; each year's periods are followed by the year as a whole.
     let all: [Period]
 
-    /// - Parameter grade: of the class; nil for a pupil without one.
+    /// - Parameter grade: the class's grade; nil for the school-wide terms, or for a pupil without a class.
     init(_ calendar: SchoolCalendar, grade: Int?, today: Day) {
         let years = Dictionary(grouping: calendar.terms(of: grade)) { Self.year(of: $0.starts) }.sorted { $0.key < $1.key }
         var periods: [Period] = []
@@ -67,13 +67,13 @@ struct StudyPeriods: Sendable, Equatable {
         all = periods.isEmpty ? [Self.bareYear(with: today, calendar)] : periods
     }
 
-    /// Periods that were chosen year by year; not empty.
+    /// Creates the list from periods that the caller chose year by year; `periods` must not be empty.
     init(joining periods: [Period]) { all = periods }
 
-    /// July and August belong to the year that they prepare.
+    /// Returns the calendar year in which a day's school year begins; July and August belong to the coming one.
     static func year(of day: Day) -> Int { day.month >= 7 ? day.year : day.year - 1 }
 
-    /// A school that has named no terms has years all the same.
+    /// Returns today's school year, September to August, for a school that has entered no terms.
     private static func bareYear(with today: Day, _ calendar: SchoolCalendar) -> Period {
         let year = year(of: today)
         let starts = Day(year: year, month: 9, day: 1) ?? today
@@ -82,17 +82,18 @@ struct StudyPeriods: Sendable, Equatable {
             year: year, number: 0, name: "", firstDay: calendar.notBeforeHorizon(starts), lastDay: ends, starts: starts, ends: ends)
     }
 
-    /// The one that a day belongs to; in the holidays the last that has been, before the first that one.
+    /// Returns the period of a day: in holidays the one that ended last, and before all periods the first.
     func period(on day: Day) -> Period {
         let parts = all.filter { !$0.isYear }
         return parts.last { $0.starts <= day } ?? parts.first ?? all[0]
     }
 
-    /// By its key, as an address names it.
+    /// Returns the period with this `Period.key`; nil if there is none.
     func period(_ key: String?) -> Period? { key.flatMap { key in all.first { $0.key == key } } }
 
-    /// Whether marks may still come in a period, so that a card lists the subjects that have none yet. Not in the summer after it,
-    /// when the class's subjects become those of the next year.
+    /// Returns whether marks may still come in a period, so that a card lists the subjects that have none yet.
+    ///
+    /// It is false in the summer after it, when the class's subjects become those of the next year.
     func goesOn(_ period: Period, today: Day) -> Bool {
         let may = Day(year: period.year + 1, month: 5, day: 1) ?? period.ends
         return today <= period.ends && today <= max(may, year(of: period).lastDay)
@@ -118,7 +119,7 @@ extension StudyPeriods {
 }
 
 extension StudyPeriods.Period {
-    /// `2 четверть`, `2 четверть 2025/26` for one of another year than today's, `2026/27 учебный год`.
+    /// Returns the title: `2 четверть`; `2 четверть 2025/26` outside today's year; `2026/27 учебный год` for a year.
     func title(_ visit: Visit) -> String {
         let years = "\(year)/\((year + 1) % 100 < 10 ? "0" : "")\((year + 1) % 100)"
         if isYear { return visit.tr("School year %@", years) }

@@ -3,18 +3,18 @@ import Foundation
 import Kernel
 import Postgres
 
-/// In which subjects pupils of a class are about to fail a period: the average makes a 2, or the period ends with too few marks.
+/// The subjects in which a class's pupils risk failing a period: the average gives a 2, or too few marks near its end.
 struct TermRisks: Sendable {
     struct Risk: Sendable, Equatable {
         let subject: String
         /// How many marks there are.
         let count: Int
-        /// Nil where there are too few to say.
+        /// The failing average; nil if the risk is that there are too few marks.
         let average: Average?
     }
 
     let period: StudyPeriods.Period
-    /// Only those for whom there is one.
+    /// The risks by pupil; pupils without a risk have no entry.
     let byPupil: [UUID: [Risk]]
 
     /// Too few marks count as a risk when the period ends within this many days.

@@ -4,19 +4,19 @@ import Kernel
 import Postgres
 import Web
 
-/// A mark of a lesson with what it was given for: of these a report card consists, and an average.
+/// A pupil's mark in a lesson, with its work and weight; report cards and averages are made of these.
 struct WorkMark: Sendable, Equatable {
     let personID: UUID
     let lessonID: UUID
     let day: Day
-    /// Which lesson of its day.
+    /// The lesson's number in its day.
     let number: Int
     let subject: String
-    /// As it was typed, with its sign.
+    /// The mark as it was typed, with any plus or minus sign.
     let value: String
     /// How much it weighs, in tenths.
     let tenths: Int
-    /// What it was given for; nil for an answer in the lesson.
+    /// The title of the work that the mark was given for; nil for an answer in the lesson.
     let work: String?
     let comment: String?
     /// The mark that stood there before.
@@ -29,18 +29,18 @@ struct WorkMark: Sendable, Equatable {
     var place = LessonWork.first
     var part = 1
     var attempt = 1
-    /// Another attempt counts in its place, as the school has decided (MK-6).
+    /// Whether another attempt counts instead of this mark, by the school's rule for retakes (MK-6).
     var isReplaced = false
-    /// How many attempts have the weight together, where the school takes their mean.
+    /// How many attempts share the weight; more than 1 only where the school takes their mean.
     var sharers = 1
     /// «Точка»: no mark yet, and the day by which it must come.
     var owed: OwedMark?
-    /// Given at a school where he is no more (FM-8).
+    /// Whether the mark was given at a school that the pupil has left (FM-8).
     var isFromElsewhere = false
-    /// What an average takes for a mark that has not come in time; nil where it takes nothing (MK-4).
+    /// The value that an average counts for an overdue owed mark; nil if it counts nothing (MK-4).
     var missing: Int?
 
-    /// What an average counts of it; nil for what is no mark of five.
+    /// The number that an average counts for this mark; nil if it is replaced or not on the five-point scale.
     var countedNumber: Int? {
         if owed != nil { return missing }
         guard !isReplaced else { return nil }
@@ -53,18 +53,18 @@ struct WorkMark: Sendable, Equatable {
     /// Whether it stands in the homework journal and not among the others (JR-09).
     var isHomework: Bool { owed?.homework != nil || tenths == 0 && work.flatMap { WorkKind(of: $0) } == .homework }
 
-    /// Pupils' marks within days, in the order of the lessons; those from other classes and schools are theirs as well (LS-2, FM-8).
+    /// Returns pupils' marks between two days in lesson order, also from other classes and schools (LS-2, FM-8).
     ///
     /// - Parameters:
-    ///   - subject: one of them; nil for all.
-    ///   - today: where marks that must still come belong to them.
+    ///   - subject: the only subject to read; nil for all.
+    ///   - today: today's date, to include owed marks; nil leaves them out.
     static func of(
         _ pupils: [ChildRecord], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
         try read(pupils.map(\.id), schools(of: pupils), subject, days: (from, to), today: today, in: transaction)
     }
 
-    /// The same for a caller who has not read the pupils.
+    /// Returns pupils' marks between two days, for a caller that has only the pupils' identifiers.
     static func of(
         _ people: [UUID], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
@@ -83,7 +83,7 @@ struct WorkMark: Sendable, Equatable {
         Dictionary(pupils.map { ($0.id, $0.schoolID) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// Whether another attempt counts in place of a mark: to be asked where `mark` and `assessment_rule` are joined.
+    /// SQL condition: another attempt counts instead of `mark`; the query must join `mark` and `assessment_rule`.
     static let isReplaced: SQL = """
         case when exists (
             select from mark as other
@@ -99,10 +99,10 @@ struct WorkMark: Sendable, Equatable {
         else false end
         """
 
-    /// The marks of the scale of five.
+    /// The marks of the five-point scale as a SQL list.
     static let numbers: SQL = "('5', '4', '3', '2', '1')"
 
-    /// How many attempts have a mark's weight together: to be asked where `mark` and `assessment_rule` are joined.
+    /// SQL expression: how many attempts share the weight of `mark`; the query must join it and `assessment_rule`.
     static let sharers: SQL = """
         case when assessment_rule.retakes = 'mean' and mark.value in \(numbers) then (
             select count(*) from mark as other
@@ -111,9 +111,9 @@ struct WorkMark: Sendable, Equatable {
         else 1 end
         """
 
-    /// Given marks, those that must still come and those brought from another school, in one statement.
+    /// Reads given marks, owed marks and marks from another school in one query.
     ///
-    /// After its day a mark that must come counts as the lowest one where the school says so (MK-4).
+    /// An overdue owed mark counts as the lowest mark where the school says so (MK-4).
     private static func read(
         _ people: [UUID], _ schools: [UUID: UUID], _ subject: String?, days: (from: Day, to: Day), today: Day?,
         in transaction: borrowing Transaction
@@ -184,10 +184,10 @@ extension WorkMark {
             by: row["noted_by_name"], at: row["noted_at"], place: row["place"], owed: owed, missing: row["missing"])
     }
 
-    /// Marks as a page shows them beside each other: of a part of a work all attempts in one, `2→4`.
+    /// Returns the marks as a page's cells, with all attempts at one part of a work in one cell: `2→4`.
     static func cells(_ marks: [WorkMark]) -> [MarkCell] { attempts(marks).map { cell($0, hasCorner: false) } }
 
-    /// Whether it has a comment, or its work a title of its own (JR-03).
+    /// Whether the mark's cell gets a corner flag: it has a comment, or its work has a title of its own (JR-03).
     var hasCorner: Bool { comment != nil || LessonWork.isTelling(work) && !isFromElsewhere }
 
     static func cell(_ attempts: [WorkMark], hasCorner: Bool) -> MarkCell {

@@ -15,7 +15,7 @@ struct AllYearsPage: Page {
 
     struct Year: Encodable, Sendable, Equatable {
         let id: String
-        /// `7 класс, 2026/27`.
+        /// The grade and school year: `7 класс, 2026/27`.
         let title: String
         let columns: [String]
         let subjects: [Subject]
@@ -33,13 +33,13 @@ struct AllYearsPage: Page {
     /// Newest first.
     let years: [Year]
     let isEmpty: Bool
-    /// `Алгебра, 1 четверть: исправлено с 3 на 4 …` (BY-14).
+    /// A line for each corrected result: `Алгебра, 1 четверть: исправлено с 3 на 4 …` (BY-14).
     let corrections: [String]
     let hasCorrections: Bool
-    /// `Алгебра: можно сдать 15 сентября` (FM-10).
+    /// A line for each open academic debt: `Алгебра: можно сдать 15 сентября` (FM-10).
     let debts: [String]
     let hasDebts: Bool
-    /// The papers of a school that he leaves or has left.
+    /// The address of the pupil's leaving papers; nil unless he leaves or has left a school.
     let leaving: String?
 }
 
@@ -102,7 +102,7 @@ extension AllYearsPage {
             })
     }
 
-    /// For the head of a narrow column: `1`, `Год`.
+    /// Returns a part's short title for the head of a narrow column: `1`, `Год`.
     private static func short(_ part: ResultPart, _ visit: Visit) -> String {
         switch part {
         case .period(let number): "\(number)"

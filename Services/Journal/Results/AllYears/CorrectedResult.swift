@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A result that was changed after families knew it: nobody does so unnoticed (BY-14).
+/// A correction of a result that the family already knew; such corrections are always shown (BY-14).
 struct CorrectedResult: Sendable, Equatable {
     let year: Int
     let part: ResultPart
@@ -13,7 +13,7 @@ struct CorrectedResult: Sendable, Equatable {
     let by: String
     let at: Date
 
-    /// All of a pupil, newest first.
+    /// Returns all corrections of a pupil's results, newest first.
     static func of(_ person: UUID, in transaction: borrowing Transaction) throws -> [CorrectedResult] {
         try transaction.records(
             """

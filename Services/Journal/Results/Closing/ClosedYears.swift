@@ -3,11 +3,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// School years that have closed by themselves (YR-3): with the change of year, or else on 1 November, after the last day for one.
+/// School years closed automatically (YR-3): by the change of year, or else on 1 November, after its deadline.
 ///
 /// Every part of such a year is closed as the deputy head would close it, so heads still correct it with a reason.
 enum ClosedYears {
-    /// By year, when it closed.
+    /// Returns the time at which each of a school's closed years was closed, by year.
     static func of(_ school: UUID, in tx: borrowing Transaction) throws -> [Int: Date] {
         let rows = try tx.rows("select year, closed_at from closed_year where school_id = \(school)", as: Int.self, Date.self)
         return Dictionary(rows, uniquingKeysWith: { $1 })
@@ -20,10 +20,12 @@ enum ClosedYears {
         )
     }
 
-    /// The latest year that is closed on a day whether the school has changed its year or not.
+    /// Returns the latest school year that must be closed by `day`, even without a change of year.
     static func latest(closedOn day: Day) -> Int { day.year - (day.month >= 11 ? 1 : 2) }
 
-    /// Closes every year up to one whose terms are over. A year closes once: what a head opens afterwards stays open.
+    /// Closes every year through `last` whose terms are over.
+    ///
+    /// A year closes once: what a head opens afterwards stays open.
     ///
     /// - Parameter change: the change of year that closes them, whose undo opens them again.
     /// - Returns: how many years were closed.

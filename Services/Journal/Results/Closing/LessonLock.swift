@@ -4,17 +4,19 @@ import Kernel
 import Postgres
 import Web
 
-/// Whether a lesson can still be written in. In a closed period its teacher writes no more, and what is corrected is corrected with a
-/// reason; where the school wants it, a lesson closes by itself after some days.
+/// Decides whether the user may still edit a lesson.
+///
+/// In a closed period its teacher may not, and a correction needs a reason. If the school wants it, a lesson also
+/// closes automatically after some days.
 struct LessonLock: Sendable {
-    /// Why marks of a closed period are corrected.
+    /// The form field for the reason why marks of a closed period are corrected.
     static let correction = Input.line(
         "reason", .tr("Why it is corrected"), maximumLength: ResultEntry.longestReason, hint: .tr("Families and the pupil read it.")
     ).ifEmpty(.tr("Families know these marks: say why they are corrected."))
 
     private let visit: Visit
     private let period: PeriodLock
-    /// After how many days it has closed by itself; nil while it has not.
+    /// The school's limit in days, if the lesson's age has closed it; otherwise nil.
     private let closedAfter: Int?
     private let isHead: Bool
 
@@ -27,9 +29,9 @@ struct LessonLock: Sendable {
         }
     }
 
-    /// From what was read once for many lessons.
+    /// Creates the lock from locks and rules that were read once for many lessons.
     ///
-    /// - Parameter isHead: whether the reader closes periods there; asked only where something is closed.
+    /// - Parameter isHead: whether the user may close the class's periods; called only if something is closed.
     init(
         _ visit: Visit, _ schoolClass: ClassRecord, _ day: Day, in period: StudyPeriods.Period, _ locks: SchoolLocks,
         _ rules: AssessmentRules, isHead: () throws -> Bool
@@ -44,12 +46,12 @@ struct LessonLock: Sendable {
         self.isHead = try (lock.isCorrected || isOld) && isHead()
     }
 
-    /// Counted from the lesson: of seven days the eighth is too late.
+    /// Returns whether more than `days` days have passed since a lesson's `day`; with 7, the eighth is too late.
     static func hasAged(_ day: Day, after days: Int, today: Day) -> Bool { day.days(until: today) > days }
 
     var mayWrite: Bool { isHead || !period.isShut && closedAfter == nil }
 
-    /// Why the form is not taken; nil when it is.
+    /// Returns the errors that refuse a form (a closed lesson, a missing or invalid reason); nil if it is accepted.
     func refusal(_ form: Form, _ visit: Visit) -> FieldErrors? {
         guard mayWrite else {
             return FieldErrors(["lesson": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
@@ -64,7 +66,7 @@ struct LessonLock: Sendable {
         return errors.messages.isEmpty ? nil : errors
     }
 
-    /// After a closing was taken back, refuses a form without a reason if it changes a mark that was given before that.
+    /// Returns an error if a form without a reason changes a mark given before the period's closing was withdrawn.
     ///
     /// - Parameter cells: the changed cells, by the work's place and pupil.
     func refusal(

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The deputy head closes a part of a year for a parallel, opens it again, takes a closing back, and sets the rules of assessment.
+/// Handles the deputy head's forms: close a grade's period, reopen it, withdraw a closing, set assessment rules.
 struct PeriodForms {
     static let opening = OpeningInputs()
     static let takingBack = TakingBackInputs()

@@ -11,7 +11,7 @@ struct PeriodQuery: Inputs {
     let shown = ResultPartInputs.key("shown")
 }
 
-/// For whom, how long and why a closed period is opened again.
+/// The form fields that say for which class, until when and why a closed period is reopened.
 struct OpeningInputs: Inputs {
     /// Empty for all classes of the grade.
     let schoolClass = Input.identifier("class", .tr("For whom")).optional
@@ -19,14 +19,14 @@ struct OpeningInputs: Inputs {
     let reason = Input.line("reason", .tr("Why it is opened"), maximumLength: 300)
 }
 
-/// Why a closing is taken back.
+/// The form field for the reason why a period's closing is withdrawn.
 struct TakingBackInputs: Inputs {
     let reason = Input.line("reason", .tr("Why the closing is taken back"), maximumLength: 300)
 }
 
 /// The fields of a school's rules of assessment.
 struct AssessmentRuleInputs: Inputs {
-    /// Averages, in hundredths.
+    /// The averages, in hundredths, from which a 5, a 4 and a 3 are proposed.
     let five: Input<Int>
     let four: Input<Int>
     let three: Input<Int>

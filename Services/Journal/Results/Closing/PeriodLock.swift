@@ -4,23 +4,25 @@ import Kernel
 import Postgres
 import Web
 
-/// Whether a part of a year is over for a class: the deputy head closes it for the parallel, opens it until a day, or takes the closing back.
+/// Whether a period or year is closed for a class.
+///
+/// The deputy head closes it for all classes of a grade, reopens it until a day, or withdraws the closing.
 struct PeriodLock: Sendable, Equatable {
     /// Who closed it, and when; nil if it was never closed or the closing was taken back.
     let closed: (by: String, at: Date)?
-    /// Until which day it is open again; nil while it is not.
+    /// The last day of a temporary reopening; nil if there is none.
     let openUntil: Day?
-    /// When its closing was taken back. The period is open again, but a change to a mark given until then is still a correction.
+    /// When the closing was withdrawn; the period is open, but changing a mark given until then is still a correction.
     var takenBackAt: Date?
 
     static let never = PeriodLock(closed: nil, openUntil: nil)
 
-    /// Nobody but the deputy head writes there now.
+    /// Whether the period is closed and not reopened, so that only the deputy head may write in it.
     var isShut: Bool { closed != nil && openUntil == nil }
     /// Whether it is closed, even if opened until a day: then every change is a correction that families see (BY-14).
     var isCorrected: Bool { closed != nil }
 
-    /// Who closed a period and when. Nobody's name stands under a year that has closed by itself.
+    /// Returns the sentence that says when a period was closed and by whom; an automatic closing names nobody.
     static func words(_ closed: (by: String, at: Date), _ visit: Visit) -> String {
         let day = visit.format.date(visit.zone.day(of: closed.at))
         return closed.by.isEmpty ? visit.tr("Closed on %@ with the school year.", day) : visit.tr("Closed on %@ by %@.", day, closed.by)

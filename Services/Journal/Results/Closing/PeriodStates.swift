@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// How far a school is with the marks of a period, parallel by parallel.
+/// A school's progress with the results of one period, and its closings, for each grade.
 struct PeriodStates: Sendable {
     struct Missing: Sendable {
         let classID: UUID
@@ -27,19 +27,19 @@ struct PeriodStates: Sendable {
 
     struct Parallel: Sendable {
         let grade: Int
-        /// Its own part that ends on the same day: the oldest have the first half-year where the others have the second quarter.
+        /// This grade's period that ends with the shown one, such as the first half-year for the second quarter.
         let part: ResultPart
         let title: String
         let classes: [ClassRecord]
-        /// Nil if the closing was taken back.
+        /// Who closed the period and when; nil if it is not closed or the closing was withdrawn.
         let closed: (by: String, at: Date)?
         let takenBack: TakenBack?
-        /// Those that hold today.
+        /// The temporary reopenings in force today.
         let openings: [Opening]
         let missing: [Missing]
-        /// The same by teacher, the one with most first; nil is nobody.
+        /// The number of missing results per teacher, the largest first; a nil teacher means that there is none.
         let owing: [(teacher: PersonRecord?, count: Int)]
-        /// The days of its lessons that have not begun yet, one for each lesson.
+        /// The day of each of the period's lessons that has not begun yet.
         let lessonsToCome: [Day]
 
         var isOpen: Bool { !openings.isEmpty }

@@ -16,22 +16,22 @@ struct PeriodsPage: Page {
         let id: String
         let title: String
         let state: String
-        /// Whether something in it is closed that can be opened: the period, or lessons by their age.
+        /// Whether the form to reopen is offered: the period is closed, or the school closes lessons by their age.
         let isClosed: Bool
-        /// By class and subject, for programs.
+        /// The missing results by class and subject, for programs that read the page as data.
         let missing: [Missing]
-        /// By teacher.
+        /// The missing results by teacher.
         let teachers: [Missing]
-        /// `не выставлено 24`; nil when nothing is missing.
+        /// The count of missing results as text, `не выставлено 24`; nil when nothing is missing.
         let missingWords: String?
         let closing: Confirmation?
         let openingAddress: String
         let opening: [Field]
-        /// Whether the form was refused a moment ago.
+        /// Whether the form to reopen is expanded, because it was just refused.
         let isOpened: Bool
-        /// Nil unless the period is closed.
+        /// The form that withdraws the closing; nil unless the period is closed.
         let takingBack: TakingBack?
-        /// Where the copies of its reports are; nil unless the period is closed.
+        /// The address of the report copies saved at closing; nil unless the period is closed.
         let copies: String?
     }
 
@@ -50,15 +50,15 @@ struct PeriodsPage: Page {
     let schools: LinkRow?
     let parallels: [Parallel]
     let isEmpty: Bool
-    /// Who is behind with his gradebooks, and where he is reminded.
+    /// The address of the report on teachers who are behind with their gradebooks, where they can be reminded.
     let keeping: String
-    /// The school's reports of this period, with the copies kept at its closings.
+    /// The address of the school's reports of this period, with the copies saved at its closings.
     let reports: String
-    /// The stored books of closed years.
+    /// The address of the archive of closed years.
     let archive: String
-    /// Where those stand who have not passed a year.
+    /// The address of the list of pupils with academic debts.
     let debts: String
-    /// Where the school says what counts how much in a portfolio.
+    /// The address of the school's settings for portfolio points.
     let points: String
     let rulesAddress: String
     let rules: [Field]

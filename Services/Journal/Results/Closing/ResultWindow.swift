@@ -1,11 +1,11 @@
 import Kernel
 import Web
 
-/// The days on which teachers set the marks of a period, apart from the period's own: around its end, as the school has decided.
+/// The range of days around a period's end in which the school lets teachers set the period's marks.
 struct ResultWindow: Sendable, Equatable {
-    /// Nil where it has no beginning.
+    /// The window's first day; nil for no limit.
     let first: Day?
-    /// Nil where it has no end.
+    /// The window's last day; nil for no limit.
     let last: Day?
 
     /// - Parameter last: the last day of the period by the calendar.
@@ -16,7 +16,7 @@ struct ResultWindow: Sendable, Equatable {
 
     func isOpen(on day: Day) -> Bool { first.map { $0 <= day } ?? true && last.map { day <= $0 } ?? true }
 
-    /// By when the marks of a period are due, or else when it ends; nil once that is past.
+    /// Returns a sentence with the day by which a period's marks are due, or else its last day; nil once past.
     static func deadline(_ period: StudyPeriods.Period, _ rules: AssessmentRules, _ visit: Visit) -> String? {
         if let last = ResultWindow(rules, ofPeriodEnding: period.lastDay).last, visit.today <= last {
             return visit.tr("Period marks are due by %@.", visit.format.date(last))
@@ -25,7 +25,7 @@ struct ResultWindow: Sendable, Equatable {
         return visit.tr("%@ ends on %@.", period.title(visit), visit.format.date(period.lastDay))
     }
 
-    /// When it is; nil for always.
+    /// Returns the sentence that tells teachers the window's days; nil if it has no limits.
     func words(_ visit: Visit) -> String? {
         switch (first, last) {
         case (let first?, let last?):

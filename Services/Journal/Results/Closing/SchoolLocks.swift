@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The closings of a school's periods in some years, with the openings that hold today: read at once for all its classes.
+/// The closings of a school's periods in some years and today's reopenings, read at once for all its classes.
 struct SchoolLocks: Sendable {
     private struct Key: Hashable {
         let year: Int
@@ -12,7 +12,7 @@ struct SchoolLocks: Sendable {
     }
 
     private struct Opening: Sendable {
-        /// Nil for the whole parallel.
+        /// The class for which the period is reopened; nil for all classes of the grade.
         let classID: UUID?
         let until: Day
         let at: Date
@@ -53,7 +53,7 @@ struct SchoolLocks: Sendable {
         return PeriodLock(closed: closed, openUntil: openUntil(key, for: schoolClass))
     }
 
-    /// Whether the deputy head has opened a period for a class, be it closed or not: then its lessons are open, however old.
+    /// Returns whether the deputy head has opened a period, closed or not, for a class; then even old lessons are open.
     func isOpened(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> Bool {
         openUntil(Key(year: year, part: part.key, grade: schoolClass.name.grade), for: schoolClass) != nil
     }

@@ -10,7 +10,7 @@ struct ClassControlWorksPage: Page {
         let date: String
         let subject: String
         let title: String
-        /// Who planned it, and why it stands there against a norm.
+        /// The work's group, who planned it, and the reason if it breaks a norm.
         let note: String?
         let withdrawal: Confirmation?
     }
@@ -20,13 +20,13 @@ struct ClassControlWorksPage: Page {
         let date: String
         let subject: String
         let title: String
-        /// Who asks, why, and what speaks against it.
+        /// The group, the teacher who asks, his reason, and the norms that the work would break.
         let note: String
-        /// That it waits, or that it was declined and why.
+        /// The sentence that says that the request is waiting, or that it was declined and why.
         let state: String
-        /// For the deputy head.
+        /// The form that allows or declines the request; only the deputy head gets it.
         let decision: Decision?
-        /// Where its teacher takes it back.
+        /// The address at which the teacher withdraws the request; nil for the deputy head.
         let withdrawal: String?
     }
 
@@ -41,13 +41,13 @@ struct ClassControlWorksPage: Page {
     let className: String
     let period: String
     let periods: Pager
-    /// What the reader teaches there.
+    /// Links to the subjects that the user teaches in the class; nil with fewer than two.
     let subjects: LinkRow?
     let subject: String
     let works: [Work]
     let isEmpty: Bool
     let requests: [Request]
-    /// Whether the form offers to ask the deputy head: the reader cannot pass a norm, and one speaks against some lesson.
+    /// Whether the form offers to ask the deputy head: some lesson would break a norm that the user may not override.
     let mayAsk: Bool
     let address: String
     let fields: [Field]
@@ -130,7 +130,7 @@ extension ClassControlWorksPage {
             decision: read.mayPass ? decision : nil, withdrawal: read.mayPass ? nil : withdrawal)
     }
 
-    /// Each lesson to choose says what speaks against it; none where no lesson is left.
+    /// Returns the planning form's fields, or none if no lesson is left; each lesson names the norms it would break.
     private static func fields(_ read: ControlWorkPlan, _ form: FormRenderer, hasReason: Bool) -> [Field] {
         guard !read.open.isEmpty else { return [] }
         let (inputs, visit, norms) = (ControlWorkForms.inputs, form.visit, read.norms)
@@ -144,7 +144,7 @@ extension ClassControlWorksPage {
 }
 
 extension ControlWorkNorms.Objection {
-    /// Beside a day to choose.
+    /// Returns the objection as a short phrase, shown beside a lesson in the planning form.
     func short(_ visit: Visit) -> String {
         switch self {
         case .sameDay(let subject): visit.tr("%@ on that day already", subject)

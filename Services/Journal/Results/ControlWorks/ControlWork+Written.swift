@@ -3,11 +3,12 @@ import Kernel
 import Postgres
 
 extension ControlWork {
-    /// From which weight on the work of a lesson is one.
+    /// The least weight at which a lesson's work counts as a control work.
     static let weight = 3
 
-    /// Those of a class within days, in their order: the planned, and those that were written without a plan. Its groups have their own
-    /// beside those of all.
+    /// Returns the control works of a class and its groups between two days, in order of time.
+    ///
+    /// Both planned works and those written without a plan are included.
     static func of(_ schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
         let own = WrittenLesson.isOf(schoolClass)
         var works = try transaction.records(

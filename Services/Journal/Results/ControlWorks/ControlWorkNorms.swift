@@ -4,28 +4,28 @@ import Kernel
 /// How often a class may write control works: the ministries' letter of 6 August 2021, № СК-228/03, 01-169/08-01.
 struct ControlWorkNorms {
     enum Objection: Sendable, Equatable {
-        /// The class writes another one on that day.
+        /// The class has another control work on that day.
         case sameDay(subject: String)
-        /// The last or next of the subject is nearer than two weeks and a half.
+        /// The subject's previous or next control work is less than two and a half weeks away.
         case tooSoon(after: Day)
-        /// More than a tenth of the subject's lessons.
+        /// Control works would take more than a tenth of the subject's lessons.
         case tooMany(maximum: Int)
-        /// The first or last lesson of a day, for a subject that has others.
+        /// The lesson is the day's first or last, and the subject has more than one lesson a week.
         case edgeOfDay
     }
 
-    /// The fewest days between two of a subject.
+    /// The minimum number of days between two control works in one subject.
     static let fewestDays = 17
     private static let weeks = 34
 
-    /// What the class writes in the school year.
+    /// The class's control works in the school year.
     let works: [ControlWork]
     /// The numbers of the class's lessons on a day.
     let lessons: (Day) -> [Int]
-    /// How many lessons a week it has of the subject that is planned.
+    /// The class's lessons per week in the subject being planned.
     let weekly: Int
 
-    /// - Parameter lessonsAWeek: of the subject.
+    /// Returns how many control works a year may have in a subject with `lessonsAWeek` lessons a week.
     static func maximum(lessonsAWeek: Int) -> Int { lessonsAWeek * weeks / 10 }
 
     /// The norms that one more control work in this lesson would break.

@@ -10,11 +10,11 @@ struct ControlWorkRequest: Sendable {
     let key: LessonKey
     let subject: String
     let title: String
-    /// Why it has to be this lesson.
+    /// The teacher's reason why the work must be in this lesson.
     let reason: String
     let teacherID: UUID
     let teacherName: String
-    /// Nil while it waits.
+    /// The deputy head's decision; nil while the request waits.
     var isAllowed: Bool?
     /// What the deputy head wrote to the teacher.
     var answer: String?
@@ -37,7 +37,7 @@ struct ControlWorkRequest: Sendable {
         }
     }
 
-    /// Stores and publishes it, in place of an earlier request for its lesson. The same request sent twice is published once.
+    /// Stores and publishes the request, replacing an earlier one for its lesson; a repeat is published only once.
     func send(in tx: borrowing Transaction, outbox: Outbox) throws {
         let count = try tx.execute(
             """

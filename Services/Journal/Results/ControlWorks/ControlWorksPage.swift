@@ -8,7 +8,7 @@ import Web
 struct ControlWorksPage: Page {
     struct Work: Encodable, Sendable, Equatable {
         let day: Day
-        /// `среда, 25 ноября`.
+        /// The weekday and date as text: `среда, 25 ноября`.
         let date: String
         let subject: String
         let title: String
@@ -31,10 +31,10 @@ struct ControlWorksPage: Page {
     let periods: Pager
     let siblings: LinkRow?
     let parts: LinkRow
-    /// From this week on.
+    /// The works from today on, grouped by week.
     let weeks: [Week]
     let hasWeeks: Bool
-    /// Newest first.
+    /// The works before today, newest first.
     let past: [Work]
     let hasPast: Bool
     let isEmpty: Bool

@@ -13,22 +13,24 @@ struct ControlWorkPlan: Sendable {
     var record: ClassRecord { learners.home }
     let periods: StudyPeriods
     let period: StudyPeriods.Period
-    /// The subjects in which the reader writes there.
+    /// The subjects in which the user may write for this class or group.
     let own: [String]
     /// The subject being planned.
     let subject: String
     let works: [ControlWork]
     /// Lessons of the subject from today on, within the period.
     let open: [LessonKey]
-    /// Whether he may plan against a norm.
+    /// Whether the user may plan a work that breaks a norm.
     let mayPass: Bool
-    /// The open requests that the reader sees: all of the class for the deputy head, or else his own.
+    /// The open requests that the user sees: all of the class for the deputy head, or else his own.
     let requests: [ControlWorkRequest]
     private let plan: ClassPlan
 
+    /// Reads the control works and open lessons of the request's class or group.
+    ///
     /// - Parameters:
-    ///   - key: of the period that is shown.
-    ///   - day: of the lesson that was chosen; today where there is none.
+    ///   - key: the key of the period to show.
+    ///   - day: the chosen lesson's day, which selects the period if `key` names none; nil for today.
     init(
         subject: String?, period key: String? = nil, on day: Day? = nil, _ visit: Visit, in tx: borrowing Transaction
     ) throws {
@@ -77,7 +79,7 @@ struct ControlWorkPlan: Sendable {
 /// A teacher plans a control work, asks the deputy head for one that the norms refuse, or takes one back.
 struct ControlWorkForms {
     struct Fields: Inputs {
-        /// If empty, the reader's first subject in this class.
+        /// The subject to plan for; if empty, the user's first subject in this class.
         let subject = Input.storedName("subject").or("")
         let lesson = Input.dayAndNumber("lesson", .tr("Lesson"))
         let title = Input.line("title", .tr("What it is about"), maximumLength: 200)
@@ -93,7 +95,7 @@ struct ControlWorkForms {
     let database: Database
     let outbox: Outbox
 
-    /// Serialises the planning of a class: of two teachers who plan for one day at once, the second sees the first one's work.
+    /// Serialises a class's planning, so that of two teachers who plan at once the second sees the first one's work.
     static func lock(_ schoolClass: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(schoolClass.text), 40))")
     }
@@ -167,7 +169,7 @@ struct ControlWorkForms {
 }
 
 extension ControlWork {
-    /// Plans it for its lesson, in place of an earlier plan.
+    /// Stores the control work as planned for its lesson, replacing an earlier plan.
     func save(at school: UUID, by teacher: UUID, now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -4,28 +4,28 @@ import Kernel
 import Postgres
 import Web
 
-/// «Задолженность»: a year that a pupil has not passed in a subject, with two days on which he may try again (FM-10, MV-8).
+/// An academic debt («задолженность»): a pupil's failed year in a subject, with two attempts to pass (FM-10, MV-8).
 struct Debt: Sendable, Equatable {
     struct Attempt: Sendable, Equatable {
         let day: Day
-        /// Nil until he has tried.
+        /// The attempt's mark; nil until the pupil has taken it.
         let value: String?
     }
 
     static let attempts = 1...2
-    /// For so many days after its last day a debt of the year before last is still shown: the summer, in which the parents choose.
+    /// How many days past its deadline a debt of the year before last is shown: the summer, when the parents choose.
     private static let afterwards = 100
     private static let failing = ["2", "1", "н/а", "незач"]
-    /// In the statement's text, because a kept plan can use the index `result_not_passed` only then.
+    /// The failing values as a SQL literal: a cached query plan cannot use `result_not_passed` with parameters.
     private static let failingList: SQL = "(\(unescaped: failing.map { "'\($0)'" }.joined(separator: ", ")))"
 
-    /// Of the year's result.
+    /// The identifier of the failed result of the year.
     let id: UUID
     let personID: UUID
     let grade: Int
     let year: Int
     let subject: String
-    /// The result as it stands; a pass when he has made up for it.
+    /// The result's current value; a pass once the pupil has made up for the debt.
     let value: String
     let term: DebtTerm
     var attempts: [Int: Attempt] = [:]
@@ -34,22 +34,26 @@ struct Debt: Sendable, Equatable {
 
     static func isPassed(_ value: String) -> Bool { !failing.contains(value) }
 
-    /// Both attempts have failed, or the time is up.
+    /// Returns whether the debt is still open after both attempts or after its deadline.
     func isFailed(by today: Day) -> Bool {
         isOpen && (term.lastDay < today || Self.attempts.allSatisfy { attempts[$0]?.value != nil })
     }
 
-    /// Whether an order has him learn that grade again. One that comes after a failed debt may conclude the year after it.
+    /// Returns whether the debt is open and an order since it arose has the pupil repeat the grade.
+    ///
+    /// An order that comes after a failed debt may conclude the following year.
     func isRepeated(_ orders: PupilOrders) -> Bool {
         isOpen && orders.all(of: personID).contains { $0.kind == .repeating && $0.effectiveOn >= term.since }
     }
 
-    /// What follows a failed debt (MV-9).
+    /// Returns the sentence that lists the parents' choices after a failed debt (MV-9).
     static func choices(_ visit: Visit) -> String {
         visit.tr("The parents choose: to repeat the year, an adapted programme as the ПМПК advises, or an individual plan.")
     }
 
-    /// The debts of this school year and the last, and older ones whose term has not long been over; those that are made up for as well.
+    /// Returns the pupils' debts, open or made up for, of this school year and the last.
+    ///
+    /// A debt of the year before is included until `afterwards` days after its deadline.
     static func of(_ people: [UUID], _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction) throws -> [Debt] {
         var attempts: [UUID: [Int: Attempt]] = [:]
         for (result, number, day, value) in try transaction.rows(

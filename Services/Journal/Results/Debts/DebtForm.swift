@@ -5,13 +5,17 @@ import Messaging
 import Postgres
 import Web
 
-/// Saves when somebody tries again and how it went; a pass takes the place of the year's result, as a correction that the family sees (BY-14).
+/// Handles the form with the days and marks of a pupil's attempts to make up for a debt.
+///
+/// A pass replaces the year's result, as a correction that the family sees (BY-14).
 struct DebtForm {
-    /// A row for each attempt.
+    /// The form's fields; `day` and `mark` have a row for each attempt.
     struct Fields: Inputs {
         let day = Input.day("day-{row}").optional
         let mark = Input.line("value-{row}", .tr("Mark"), maximumLength: 20).or("")
-        /// Empty where the journal's word holds, as are the days of illness. A form without these fields leaves them as they are.
+        /// The day on which the debt arose; if this or `illDays` is empty, the value comes from the journal.
+        ///
+        /// A form without these fields leaves them as they are.
         let since = Input.day("since", .tr("The debt arose on")).optional
         let illDays = Input.whole("ill-days", .tr("Days of illness"), in: DebtTerm.illDays).optional
     }

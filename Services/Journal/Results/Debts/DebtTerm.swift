@@ -4,21 +4,21 @@ import Kernel
 struct DebtTerm: Sendable, Equatable {
     static let illDays = 0...366
 
-    /// What the school has typed; nil where the journal's word holds.
+    /// The first day and the days of illness as the school entered them; nil where the journal's value applies.
     let typedSince: Day?
     let typedIllDays: Int?
-    /// The day on which the result was set, or the year's last if it was set later.
+    /// The default first day: when the result was set, or the year's last day if it was set later.
     let usualSince: Day
-    /// Days with «б» in the journal, in their order.
+    /// The days on which the journal marks the pupil as ill («б»), in ascending order.
     let illness: [Day]
 
     var since: Day { typedSince ?? usualSince }
 
-    /// Those days of the journal that fall within the term, which each of them prolongs.
+    /// How many days of `illness` fall within the term, which each of them extends by a day.
     var notedIllDays: Int { illness.reduce(0) { since < $1 && $1 <= anniversary + $0 ? $0 + 1 : $0 } }
 
     var lastDay: Day { anniversary + (typedIllDays ?? notedIllDays) }
 
-    /// A year after 29 February is 28 February.
+    /// The day one year after `since`; for 29 February it is 28 February.
     private var anniversary: Day { Day(year: since.year + 1, month: since.month, day: since.day) ?? since + 365 }
 }

@@ -4,20 +4,20 @@ import Kernel
 import Postgres
 import Web
 
-/// Who has not passed a year, and when he tries again: the deputy head names the days and writes down how it went (FM-10, MV-8).
+/// The page of academic debts, where the deputy head schedules the attempts and enters their marks (FM-10, MV-8).
 struct DebtsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
         let name: String
-        /// `Алгебра, 7 класс`.
+        /// The debt's subject and grade: `Алгебра, 7 класс`.
         let detail: String
-        /// `Переведён в 8 класс условно, протокол № 7 от 27.05.2027`.
+        /// The decision that concluded the year: `Переведён в 8 класс условно, протокол № 7 от 27.05.2027`.
         let decision: String?
-        /// Since when it stands, and its last day; nil once it is made up for.
+        /// The debt's first day and deadline as text; nil once it is made up for or the year is repeated.
         let term: String?
         /// The days of the attempts, with their marks.
         let attempts: [String]
-        /// That an attempt is set for a day after the last.
+        /// The warning that an attempt is scheduled after the deadline.
         let warning: String?
         /// Both attempts have failed or the time is up, and no order has him repeat the year.
         let isFailed: Bool
@@ -39,7 +39,7 @@ struct DebtsPage: Page {
     /// What parents choose after a failed debt (MV-9); nil where nobody has failed.
     let choices: String?
     let orders: String
-    /// Who was promoted on condition, though no result of his year names a subject.
+    /// The names of pupils promoted on condition who have no failed result in any subject.
     let withoutSubject: [String]
 }
 

@@ -22,7 +22,7 @@ struct HomeworkPage: Page {
     let periods: Pager
     let siblings: LinkRow?
     let parts: LinkRow
-    /// In their alphabet.
+    /// The subjects with homework marks, in alphabetical order.
     let subjects: [Subject]
     let isEmpty: Bool
 }

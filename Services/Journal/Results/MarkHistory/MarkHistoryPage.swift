@@ -5,21 +5,22 @@ import Kernel
 import Postgres
 import Web
 
-/// All that has happened to a pupil's marks in a period: when each was given, corrected or taken away, by whom and why (BY-14). From a
-/// mark of the diary or the report card it opens on that lesson's marks alone.
+/// The history of a pupil's marks in a period: when each was given, corrected or deleted, by whom and why (BY-14).
+///
+/// Opened from a mark in the diary or the report card, it shows that lesson's marks alone.
 struct MarkHistoryPage: Page {
     struct Step: Encodable, Sendable, Equatable {
         let text: String
-        /// When and by whom.
+        /// The time of the change and who made it.
         let detail: String
         let reason: String?
     }
 
     struct Story: Encodable, Sendable, Equatable {
         let title: String
-        /// Of which lesson it is.
+        /// The lesson's date, and whether the mark is another attempt; nil for a result.
         let detail: String?
-        /// As it stands now; nil where it was taken away.
+        /// The mark's current value; nil if it was deleted.
         let mark: MarkCell?
         let steps: [Step]
     }
@@ -39,13 +40,13 @@ struct MarkHistoryPage: Page {
     let period: String
     let periods: Pager
     let marks: [Story]
-    /// The same by subject, where the page is about all of them.
+    /// `marks` grouped by subject; empty when the page shows a single subject.
     let subjects: [Subject]
-    /// Of the period and the year; only beside all marks of a subject.
+    /// The histories of the subject's results in that year; shown only with all marks of one subject.
     let results: [Story]
     let hasResults: Bool
     let isEmpty: Bool
-    /// All marks of the subject, where the page shows those of one lesson.
+    /// The address of all marks of the subject; nil unless the page shows a single lesson.
     let whole: String?
 }
 
@@ -58,7 +59,7 @@ extension MarkHistoryPage {
 
     static let query = Query()
 
-    /// - Parameter isTeacher: whether it is read from the gradebook: then it tells of what the reader may write there.
+    /// - Parameter isTeacher: whether it is opened from the gradebook; then it shows only marks the user may write.
     init(for visit: Visit, _ database: Database, isTeacher: Bool = false) async throws {
         let child = try visit.uuid("child")
         let read = try await database.read(keepingPlans: true) { try Reading(child, visit, isTeacher: isTeacher, in: $0) }

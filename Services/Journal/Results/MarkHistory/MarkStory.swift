@@ -3,10 +3,10 @@ import Kernel
 import Postgres
 import Web
 
-/// One thing that happened to a mark.
+/// One change in a mark's history: its entry, a correction or its deletion.
 struct MarkStep: Sendable, Equatable {
     let value: String
-    /// What stood there before; nil where that is not known or nothing did.
+    /// The value before the change; nil if there was none or it is not known.
     let previous: String?
     let ended: Bool
     let reason: String?
@@ -14,32 +14,32 @@ struct MarkStep: Sendable, Equatable {
     let at: Date
 }
 
-/// All that has happened to one mark, also to one that was taken away again (BY-14).
+/// The history of one mark, which may have been deleted since (BY-14).
 struct MarkStory: Sendable, Equatable {
     let id: UUID
     let lessonID: UUID
     let classID: UUID
-    /// Who was taught, where it was not the whole class.
+    /// The lesson's group; nil for the whole class.
     let groupID: UUID?
     let day: Day
     let subject: String
     let work: String?
     let attempt: Int
-    /// In their order; a mark has at least the one that gave it.
+    /// The changes, oldest first; there is at least the one that gave the mark.
     var steps: [MarkStep]
 
     var isGone: Bool { steps.last?.ended == true }
 
-    /// Where a family reads what has happened to the marks of a lesson.
+    /// Returns the address at which a family reads the history of a pupil's marks in one lesson.
     static func address(of person: UUID, lesson: UUID) -> String {
         Routes.address("/journal/children/{child}/marks", person, query: ["lesson": lesson])
     }
 
-    /// A pupil's marks within days, newest lesson first.
+    /// Returns the histories of a pupil's marks between two days, newest lesson first.
     ///
     /// - Parameters:
-    ///   - subject: one of them; nil for all.
-    ///   - onlyGone: those alone that are there no more.
+    ///   - subject: the only subject to read; nil for all.
+    ///   - onlyGone: whether to return only deleted marks.
     static func of(
         _ person: UUID, subject: String? = nil, from: Day, to: Day, onlyGone: Bool = false, in transaction: borrowing Transaction
     ) throws -> [MarkStory] {
@@ -76,7 +76,7 @@ struct MarkStory: Sendable, Equatable {
 }
 
 extension [MarkStep] {
-    /// What happened in one of them: `исправлено с 3 на 4`.
+    /// Returns the description of the step at `index`: `исправлено с 3 на 4`.
     func words(_ index: Int, _ visit: Visit) -> String {
         let step = self[index]
         let before = index > 0 ? self[index - 1] : nil
@@ -88,6 +88,6 @@ extension [MarkStep] {
 }
 
 extension WorkMark {
-    /// Where all that has happened to it stands; nil for what is no mark yet, or was not given in a lesson.
+    /// The address of the mark's history; nil for a mark that is still owed or was not given in a lesson.
     var history: String? { owed == nil && number > 0 ? MarkStory.address(of: personID, lesson: lessonID) : nil }
 }

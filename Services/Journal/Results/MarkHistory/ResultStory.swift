@@ -5,12 +5,12 @@ import Postgres
 /// The history of a period's or year's mark as a family could read it, without the teacher's earlier drafts (BY-14).
 struct ResultStory: Sendable, Equatable {
     let id: UUID
-    /// As the school calls the part of the year.
+    /// The school's name for the period or other part of the year.
     let title: String
-    /// Only a correction is explained to families; other reasons are between teacher and deputy head.
+    /// The changes, oldest first; only a correction has a reason, as others stay between teacher and deputy head.
     var steps: [MarkStep]
 
-    /// Those of a pupil and a school year, in the order of its parts.
+    /// Returns the histories of a pupil's results in one subject and school year, sorted by part.
     static func of(_ person: UUID, subject: String, year: Int, in transaction: borrowing Transaction) throws -> [ResultStory] {
         let rows = try transaction.records(
             """

@@ -12,7 +12,7 @@ struct MissedLessonsPage: Page {
         let subject: String
         let topic: String?
         let homework: String?
-        /// As the diary writes it: н, у/п, оп.
+        /// The absence's sign as the diary writes it: н, у/п, оп.
         let sign: String
         let words: String
     }
@@ -34,7 +34,7 @@ struct MissedLessonsPage: Page {
     let periods: Pager
     let siblings: LinkRow?
     let parts: LinkRow
-    /// `12 уроков`, and what else there is to say of them.
+    /// The number of missed lessons as text, `12 уроков`; `details` breaks it down.
     let total: String
     let details: String
     let days: [DayPart]
@@ -69,7 +69,7 @@ extension MissedLessonsPage {
         isEmpty = days.isEmpty
     }
 
-    /// - Parameter seesDiary: what was taught and given is the diary's.
+    /// - Parameter seesDiary: whether the user may see the diary; if not, topic and homework are left out.
     private static func lesson(_ lesson: MissedTopics.Lesson, seesDiary: Bool, _ visit: Visit) -> Lesson {
         let entry = lesson.entry
         let words =

@@ -15,7 +15,7 @@ struct MissedTopics: Sendable {
     }
 
     let lessons: [Lesson]
-    /// What it comes to (AB-4).
+    /// The totals of missed days and lessons (AB-4).
     let count: AbsenceCount
     /// The days on which he missed every lesson (AB-3).
     let wholeDays: Set<Day>
@@ -28,9 +28,9 @@ struct MissedTopics: Sendable {
         wholeDays = Set(days.filter { AbsenceCount($0.value, held: held).days == 1 }.keys)
     }
 
-    /// The lessons that a pupil missed or was late for, in no order.
+    /// Returns the lessons that a pupil missed or was late for, in no order.
     ///
-    /// - Parameter schoolClass: his own. What it has together with another class counts as its lesson, in whichever journal it stands.
+    /// - Parameter schoolClass: the pupil's class; a lesson shared with another class counts as this class's.
     static func lessons(of child: UUID, schoolClass: UUID? = nil, from: Day, to: Day, in tx: borrowing Transaction) throws -> [Lesson] {
         try tx.records(
             """

@@ -7,23 +7,25 @@ extension AssessmentRules {
     /// The averages, in hundredths, at which the proposed mark changes.
     var thresholds: [Int] { [five, four, three] + (givesOnes ? [Self.two] : []) }
 
-    /// The mark of an average: by the exact fraction, never by what is shown of it.
+    /// Returns the mark proposed for an average, by its exact fraction and never by its rounded value.
     func mark(_ average: Average) -> String {
         if average.reaches(three) { return average.reaches(five) ? "5" : average.reaches(four) ? "4" : "3" }
         return givesOnes && !average.reaches(Self.two) ? "1" : "2"
     }
 
-    /// What is proposed for a period.
+    /// Returns the mark proposed for a period, or «н/а» with too few marks or too many missed lessons.
     ///
     /// - Parameters:
-    ///   - held: the lessons of the subject in the period.
-    ///   - missed: those in which the pupil was not.
+    ///   - held: the number of the subject's lessons in the period.
+    ///   - missed: how many of them the pupil missed.
     func proposal(_ average: Average, held: Int, missed: Int) -> String {
         average.count < fewestMarks || missed * 100 > mostMissed * held ? Self.notAssessed : mark(average)
     }
 
-    /// The mean of whole marks, half up: for the year that of its periods (FM-5), finally that of year and examination after the ninth
-    /// grade (FM-6) and of all half-years and years after the eleventh (FM-7). What is no number does not count; nil where nothing does.
+    /// Returns the mean of the numeric values, rounded half up; without any, «зач» if it is among them, else nil.
+    ///
+    /// It gives the year's mark from its periods (FM-5), and the final mark from year and examination after grade 9
+    /// (FM-6) or from all half-years and years after grade 11 (FM-7).
     static func mean(_ values: [String]) -> String? {
         let numbers = values.compactMap { Int($0) }
         guard !numbers.isEmpty else { return values.contains("зач") ? "зач" : nil }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The results of a part of the year that are not set yet in a class. Reports and the page of periods count them the same way.
+/// The results of a part of the year that are not set yet in a class; shared by reports and the page of periods.
 struct MissingResults: Sendable {
     /// The pupils who lack a result, by subject.
     private(set) var lacking: [String: Set<UUID>] = [:]
@@ -13,7 +13,7 @@ struct MissingResults: Sendable {
     /// The subjects that await results although they have neither marks nor results yet.
     private(set) var blank: Set<String> = []
 
-    /// How many they are, for the subjects that lack any.
+    /// The number of missing results in each subject that lacks any.
     var counts: [String: Int] { lacking.mapValues(\.count).filter { $0.value > 0 } }
     var total: Int { counts.values.reduce(0, +) }
 
@@ -21,10 +21,10 @@ struct MissingResults: Sendable {
         count == 0 ? nil : visit.trn(count, "%d mark is missing", "%d marks are missing")
     }
 
-    /// A class and the part of the year about which it is asked.
+    /// A class and the part of the year in which missing results are looked for.
     struct Question: Sendable {
         let plan: ClassPlan
-        /// Those who count in the class for this part.
+        /// The pupils who count in the class for this part.
         let pupils: [UUID]
         let part: ResultPart
         /// The days of the part.
@@ -33,7 +33,7 @@ struct MissingResults: Sendable {
         var classID: UUID { plan.record.id }
     }
 
-    /// By class, in the same few statements however many there are.
+    /// Returns the missing results by class, with the same few queries however many classes there are.
     static func of(_ all: [Question], today: Day, in tx: borrowing Transaction) throws -> [UUID: MissingResults] {
         // The first grade has no marks, and not every subject has an examination.
         let asked = all.filter { $0.plan.record.name.grade != 1 && $0.part != .exam }
@@ -77,10 +77,10 @@ struct MissingResults: Sendable {
         return found
     }
 
-    /// By subject, the groups that learn it; nil is all of the class.
+    /// The groups that learn each subject; a nil group stands for the whole class.
     private typealias Groups = [String: Set<UUID?>]
 
-    /// By class, the subjects and groups that have marks. The search of a group's lessons ends at the first one with a mark.
+    /// Returns the subjects and groups that have marks, by class; the query stops at a group's first marked lesson.
     private static func marked(_ asked: [Question], in tx: borrowing Transaction) throws -> [UUID: Groups] {
         let rows = try tx.rows(
             """
@@ -98,7 +98,7 @@ struct MissingResults: Sendable {
         return found
     }
 
-    /// By class and subject, the results that are set: whose they are, and their values.
+    /// Returns the results that are set, by class and subject, as parallel arrays of pupils and values.
     static func results(_ asked: [Question], in tx: borrowing Transaction) throws -> [UUID: [String: (pupils: [UUID], values: [String])]] {
         let pupils = asked.flatMap { one in one.pupils.map { (id: $0, classID: one.classID, year: one.days.year, part: one.part.key) } }
         let rows = try tx.rows(

@@ -2,9 +2,10 @@ import Kernel
 
 /// What is typed into one cell of results: a value, optionally followed by a reason.
 ///
-/// `4` · `5 олимпиада города` · `н/а` · `осв` · `зач` · `незач`, and for behaviour `обр` · `уд` · `неуд`; an empty cell clears it.
+/// `4` · `5 олимпиада города` · `н/а` · `осв` · `зач` · `незач`, and for behaviour `обр` · `уд` · `неуд`; an empty cell
+/// clears it.
 struct ResultEntry: Sendable, Equatable {
-    /// Nil where nothing is to stand there.
+    /// The result's value; nil clears the cell.
     let value: String?
     let reason: String?
 
@@ -13,7 +14,7 @@ struct ResultEntry: Sendable, Equatable {
     /// The longest reason, in characters.
     static let longestReason = 300
 
-    /// The values by what people type for them.
+    /// Maps each accepted spelling to its stored value.
     private static let words: [String: String] = [
         "н/а": AssessmentRules.notAssessed, "на": AssessmentRules.notAssessed, "осв": "осв", "зач": "зач", "зачёт": "зач", "зачет": "зач",
         "незач": "незач", "незачёт": "незач", "незачет": "незач", "обр": "обр", "образцовое": "обр", "уд": "уд", "удовлетворительное": "уд",
@@ -43,7 +44,7 @@ struct ResultEntry: Sendable, Equatable {
         self.init(value: value, reason: reason.isEmpty ? nil : reason)
     }
 
-    /// As it is typed, to fill the cell with.
+    /// The entry as it is typed into a cell: the value, then the reason.
     var text: String { [value, reason].compactMap(\.self).joined(separator: " ") }
 
     /// Whether the value differs from the proposal and so needs a reason (FM-2). A pass or a release never does.

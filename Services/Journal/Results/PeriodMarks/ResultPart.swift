@@ -1,8 +1,8 @@
 import Web
 
-/// For which part of a school year a result is.
+/// The part of a school year that a result is for: a period, the year, the examination or the final mark.
 enum ResultPart: Sendable, Hashable, Comparable {
-    /// From 1.
+    /// A period by its number, counted from 1.
     case period(Int)
     case year
     case exam
@@ -19,7 +19,7 @@ enum ResultPart: Sendable, Hashable, Comparable {
         }
     }
 
-    /// Its form in the database, in events and in addresses.
+    /// The part as a string for the database, events and addresses.
     var key: String {
         switch self {
         case .period(let number): "\(number)"
@@ -29,7 +29,7 @@ enum ResultPart: Sendable, Hashable, Comparable {
         }
     }
 
-    /// Whether only the heads enter it, from an examination's protocol.
+    /// Whether only the school's heads enter this result, from an examination's protocol.
     var isForHeads: Bool { self == .exam || self == .final }
 }
 
@@ -43,9 +43,9 @@ struct ResultPartInputs: Inputs {
     }
 }
 
-/// The parts of one school year for a parallel.
+/// The parts of one school year for which a grade gets results.
 struct ResultParts: Sendable {
-    /// The school's periods of the year; without one for a year that it has not named.
+    /// The grade's periods in the year; empty for a year whose terms the school has not entered.
     let periods: [StudyPeriods.Period]
     let year: StudyPeriods.Period
     let all: [ResultPart]
@@ -60,13 +60,13 @@ struct ResultParts: Sendable {
         all = parts + (Self.gradesWithExam.contains(grade) ? [.year, .exam, .final] : [.year])
     }
 
-    /// The days of which a part speaks.
+    /// Returns the days that a part covers: its period, or else the whole year.
     func days(of part: ResultPart) -> StudyPeriods.Period {
         guard case .period(let number) = part else { return year }
         return periods.first { $0.number == number } ?? year
     }
 
-    /// `2 четверть`, `Год`, `Экзамен`, `Итоговая`.
+    /// Returns a part's title: `2 четверть`, `Год`, `Экзамен`, `Итоговая`.
     func title(_ part: ResultPart, _ visit: Visit) -> String {
         switch part {
         case .period: days(of: part).title(visit)

@@ -14,7 +14,7 @@ struct SubjectResult: Sendable, Equatable {
     let value: String
     let proposal: String?
     let reason: String?
-    /// What families read before it was corrected.
+    /// The value that the family saw before a correction; nil if there was no correction.
     let previous: String?
     let by: String
     let at: Date
@@ -25,12 +25,12 @@ struct SubjectResult: Sendable, Equatable {
         .derived(from: person, "result \(year) \(part.key) \(subject)")
     }
 
-    /// Pupils' results.
+    /// Returns pupils' results, sorted by year, subject and part.
     ///
     /// - Parameters:
-    ///   - years: in which they were set; nil for all.
-    ///   - part: one of them; nil for all.
-    ///   - subject: one of them; nil for all.
+    ///   - years: the school years to read; nil for all.
+    ///   - part: the only part to read; nil for all.
+    ///   - subject: the only subject to read; nil for all.
     static func of(
         _ people: [UUID], years: [Int]? = nil, part: ResultPart? = nil, subject: String? = nil, in transaction: borrowing Transaction
     ) throws -> [SubjectResult] {
@@ -70,14 +70,14 @@ struct SetResults {
     let title: String
     let subject: String
     let cells: [Cell]
-    /// Whether families know what stood there: then the old value is shown beside the new one (BY-14).
+    /// Whether families already know the old value, which is then shown beside the new one (BY-14).
     let isCorrection: Bool
     let by: UUID?
     let byName: String
-    /// Imported results of earlier days: they raise no alert and no daily letter.
+    /// Whether the results are imported from earlier days; those raise no notification and no daily e-mail.
     var isHistory = false
 
-    /// - Returns: how many were changed.
+    /// Stores and publishes the results that changed, and returns their number.
     @discardableResult
     func run(at now: Date, on day: Day, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let known = Dictionary(

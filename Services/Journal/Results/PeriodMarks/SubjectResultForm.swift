@@ -5,9 +5,9 @@ import Messaging
 import Postgres
 import Web
 
-/// Saving the results of a class in a subject: all that is typed, or nothing.
+/// Handles the form that saves a class's results in a subject: all typed cells, or none.
 struct SubjectResultForm {
-    /// Which results are meant, in the form and in the address of its page.
+    /// The fields that select subject, year and part, in the form and in its page's address.
     struct Choice: Inputs {
         let subject = Input.storedName("subject")
         let chosen = ResultPartInputs()
@@ -20,9 +20,9 @@ struct SubjectResultForm {
 
     struct Fields: Inputs {
         let choice = Choice()
-        /// By pupil: a mark, and after it a reason. It is compared with what is stored, so the spaces within it stay.
+        /// A pupil's cell: a mark, optionally with a reason; inner spaces stay, as it is compared with the stored text.
         let cell = Input.text("cell-{row}", maximumLength: 1000).or("")
-        /// What the cell said when the page was made.
+        /// The cell's text when the page was rendered, to detect somebody else's edit.
         let was = Input.text("was-cell-{row}", maximumLength: 1000).or("")
         /// Sets the proposed mark in every empty cell, except «н/а».
         let fill = Input.yesWhenSent("fill", value: "1")
@@ -61,7 +61,7 @@ struct SubjectResultForm {
         return .seeOther(address)
     }
 
-    /// What is to stand in the cells that were changed.
+    /// Validates the form and returns the new entries of the cells that were changed or are filled automatically.
     private static func cells(_ reader: FormReader, _ read: SubjectResults, _ visit: Visit) throws -> [SetResults.Cell] {
         var errors = FieldErrors()
         var cells: [SetResults.Cell] = []

@@ -15,21 +15,21 @@ struct SubjectResults: Sendable {
 
     /// The class, also where a part of it learns by itself.
     let record: ClassRecord
-    /// Of a part of a class its own identifier.
+    /// The group's identifier; nil for the whole class.
     let group: UUID?
-    /// `7 «Б»`; `7 «Б», 1 группа`.
+    /// The name of the class or group: `7 «Б»`; `7 «Б», 1 группа`.
     let title: String
     let subject: String
     let parts: ResultParts
     let part: ResultPart
-    /// Every part of every year that the school has named, for the switch.
+    /// Every part of every year in the school's calendar, in order, for the pager.
     let sequence: [(year: Int, part: ResultPart)]
     let pupils: [ChildRecord]
     let results: [UUID: [ResultPart: SubjectResult]]
     let standings: [UUID: Standing]
-    /// What can be set where it is behaviour; nil for a subject (FM-9).
+    /// The school's scale of behaviour marks if the results are for behaviour; nil for a subject (FM-9).
     let behaviour: Behaviour?
-    /// Whether he sets the behaviour of the class as a whole.
+    /// Whether the page is about a whole class and the user may set its behaviour marks.
     let setsBehaviour: Bool
     /// How many lessons there were in the part.
     let held: Int
@@ -41,16 +41,16 @@ struct SubjectResults: Sendable {
     /// Whether today is within `window`, or the deputy head has opened the period.
     let isTime: Bool
     let rules: AssessmentRules
-    /// The deputy head: closes, corrects, enters examinations.
+    /// Whether the user is a head, who may close periods, correct results and enter examinations.
     let isHead: Bool
 
     /// Whether only others teach the subject. A class teacher reads such results and does not set them (FM-2).
     let isAnothers: Bool
 
-    /// Whether the reader writes there now.
+    /// Whether the user may set these results now.
     var mayWrite: Bool { isHead || !isAnothers && !lock.isShut && !part.isForHeads && isTime }
 
-    /// The proposal that «set what is proposed» takes for a pupil. «Н/а» is never set this way: the teacher types it herself.
+    /// Returns the proposal with which a pupil's empty cell is filled; never «н/а», which the teacher must type.
     func filling(_ pupil: UUID) -> String? { standings[pupil]?.proposal.flatMap { $0 == AssessmentRules.notAssessed ? nil : $0 } }
 
     var year: Int { parts.year.year }
@@ -139,11 +139,13 @@ struct SubjectResults: Sendable {
             }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// How the names of Russian and of the mathematical subjects begin.
+    /// The name prefixes of Russian and the mathematical subjects, whose final mark counts the examination.
     private static let subjectsWithMean = ["русский", "математика", "алгебра", "геометрия", "вероятность"]
 
-    /// The final mark to propose. After grade 9 it is the mean of year and examination in Russian and mathematics, and the year's mark in
-    /// other subjects (FM-6). After grade 11 it is the mean of all half-years and years of the last two grades (FM-7).
+    /// Returns the final mark to propose.
+    ///
+    /// After grade 9 it is the mean of year and examination in Russian and mathematics, and the year's mark in other
+    /// subjects (FM-6). After grade 11 it is the mean of all half-years and years of the last two grades (FM-7).
     static func final(_ results: [SubjectResult], grade: Int, year: Int) -> String? {
         let own = results.filter { $0.year == year }
         guard let ofYear = own.first(where: { $0.part == .year }) else { return nil }
@@ -154,7 +156,7 @@ struct SubjectResults: Sendable {
         return AssessmentRules.mean(results.filter { $0.grade >= 10 && $0.year >= year - 1 && !$0.part.isForHeads }.map(\.value))
     }
 
-    /// The lessons of a subject in some days, and how many of them each pupil missed.
+    /// Returns how many lessons a subject had in `days`, and how many of them each pupil missed.
     private static func attended(
         _ learners: Learners, _ subject: String, _ days: StudyPeriods.Period, in tx: borrowing Transaction
     ) throws -> (held: Int, missed: [UUID: Int]) {

@@ -9,7 +9,7 @@ struct SubjectResultsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
-        /// Of the other parts of the year, in the order of ``columns``.
+        /// The pupil's results in the earlier parts of the year, in the order of ``columns``.
         let others: [MarkCell]
         let average: String
         let count: String
@@ -33,12 +33,12 @@ struct SubjectResultsPage: Page {
     let address: String
     let year: Int
     let partKey: String
-    /// The other parts that come before this one.
+    /// The titles of the year's parts that come before the shown one.
     let columns: [String]
     let hasAverages: Bool
     let rows: [Row]
     let mayWrite: Bool
-    /// Whether there is something to propose to whoever has nothing yet.
+    /// Whether filling is offered: some pupil without a result has a proposal other than «н/а».
     let mayFill: Bool
     /// Names the pupils for whom «н/а» is proposed and nothing is set; `fill` leaves their cells empty.
     let notAssessed: String?
@@ -46,14 +46,14 @@ struct SubjectResultsPage: Page {
     let all: Field?
     /// What can be typed into a cell.
     let hint: String
-    /// Behaviour has no proposals.
+    /// Whether the page is for behaviour marks, which have no proposals.
     let isBehaviour: Bool
     let lock: String?
     let saved: String?
     let alarm: String?
-    /// Nil for behaviour, which has no lessons.
+    /// The address of the subject's gradebook; nil for behaviour, which has no lessons.
     let gradebook: String?
-    /// Where the behaviour of the class is set, for whoever sets it.
+    /// The address of the class's behaviour marks; nil on that page itself, or if the user may not set them.
     let behaviour: String?
     let isTyped: Bool
 }
@@ -131,7 +131,7 @@ extension SubjectResultsPage {
         return values.joined(separator: ", ") + ". " + visit.tr("After the mark you can write why it is not the proposed one.")
     }
 
-    /// Why the reader cannot write there, or that she writes corrections.
+    /// Returns the notice that says why the user cannot write here, or that changes are corrections.
     private static func words(_ read: SubjectResults, _ visit: Visit) -> String? {
         if read.isAnothers, !read.isHead, !read.part.isForHeads { return visit.tr("The teacher of the subject sets these marks.") }
         if read.part.isForHeads, !read.isHead { return visit.tr("The deputy head enters examinations and final marks.") }

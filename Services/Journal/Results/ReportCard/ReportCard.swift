@@ -12,15 +12,15 @@ struct ReportCard: Sendable {
         /// Marks that were deleted (BY-14).
         let gone: [MarkStory]
         let average: Average
-        /// His mark for the period; nil until his teacher has set it.
+        /// The pupil's mark for the period; nil until the teacher has set it.
         let result: SubjectResult?
     }
 
     let child: ChildRecord
     let period: StudyPeriods.Period
-    /// His class in that year; nil where it is not known.
+    /// The pupil's class in the period's year; nil where it is not known.
     let className: ClassName?
-    /// In alphabetical order, including subjects in which he has no mark yet.
+    /// The subjects in alphabetical order, including those without a mark yet.
     let subjects: [Subject]
     let rules: AssessmentRules
 

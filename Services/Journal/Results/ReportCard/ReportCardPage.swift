@@ -4,19 +4,20 @@ import Kernel
 import Postgres
 import Web
 
-/// The report card: all marks by subject with a switch of the period (JR-04); behind each subject its dates and works (JR-05, JR-06),
-/// and how its average is reckoned (BY-15).
+/// The report card's page: all marks of a chosen period by subject (JR-04).
+///
+/// Each subject opens to its dates and works (JR-05, JR-06) and to the calculation of its average (BY-15).
 struct ReportCardPage: Page {
     /// One mark with its lesson.
     struct Work: Encodable, Sendable, Equatable {
-        /// `12.11`.
+        /// The lesson's day and month: `12.11`.
         let date: String
         let day: Day
         let title: String
         /// Its weight and what the teacher wrote beside it.
         let note: String?
         let mark: MarkCell
-        /// `исправлено с 3 на 4` (BY-14).
+        /// The note on a correction: `исправлено с 3 на 4` (BY-14).
         let correction: String?
     }
 
@@ -31,7 +32,7 @@ struct ReportCardPage: Page {
         let id: String
         let name: String
         let marks: [MarkCell]
-        /// The same with their weights and red corners.
+        /// `marks` with their weights and red corner flags.
         let weighed: [Weighed]
         let hasMarks: Bool
         /// The address of the history of his marks in this subject (BY-14).
@@ -41,7 +42,7 @@ struct ReportCardPage: Page {
         let result: MarkCell?
         let works: [Work]
         let explanation: String?
-        /// `170/40`: all marks times their weights, and the weights, in tenths; for what a pupil tries out on his own device.
+        /// The exact average for the calculator in the browser, as weighted sum over weights in tenths: `170/40`.
         let fraction: String
     }
 
@@ -59,14 +60,14 @@ struct ReportCardPage: Page {
     let subjects: [Subject]
     /// Whether the calculator of the average offers the mark 1.
     let givesOnes: Bool
-    /// `450 350 250`: the hundredths up to which a tried-out average is never rounded (FM-1).
+    /// The thresholds in hundredths, `450 350 250`, to which the calculator never rounds an average up (FM-1).
     let thresholds: String
     let isEmpty: Bool
     /// One sentence that sums up the period.
     let summary: String
     let sheet: String
     let pdf: String
-    /// The papers of a school that he has left.
+    /// The address of the leaving papers; nil unless the pupil has left a school.
     let leaving: String?
 }
 

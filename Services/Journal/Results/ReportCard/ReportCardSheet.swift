@@ -6,7 +6,7 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// The report card as a file for an office program (JR-07): a sheet with a line for each subject, and one with a line for each mark.
+/// The report card as an XLSX file (JR-07): one sheet with a line for each subject, and one with a line for each mark.
 enum ReportCardSheet {
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let child = try visit.uuid("child")

@@ -4,8 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// «Замечания» and «Комментарии»: everything that teachers wrote about a pupil in a period, apart from each other. Remarks are there for
-/// readers with `.seeRemarks` only (JR-15); comments for the pupil as well (JR-16).
+/// «Замечания» and «Комментарии»: the remarks and comments that teachers wrote about a pupil in a period, listed apart.
+///
+/// Remarks are shown only to users with `.seeRemarks` (JR-15); comments to the pupil as well (JR-16).
 struct TeachersWordsPage: Page {
     struct Word: Encodable, Sendable, Equatable {
         let day: String
