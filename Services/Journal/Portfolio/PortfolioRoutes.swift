@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The pupil's portfolio: his family's pages, those of his teachers, and what the school lets count.
+/// The routes of pupils' portfolios: the family's pages, the teachers' pages, and the school's points settings.
 enum PortfolioRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         let forms = AchievementForms(database: database)

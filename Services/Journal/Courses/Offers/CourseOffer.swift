@@ -9,7 +9,7 @@ struct CourseOffer: Sendable, Equatable {
     enum Kind: String, Sendable, CaseIterable {
         case supplementary, elective, exam
 
-        /// What a page calls it.
+        /// Returns the kind's localized name.
         func text(_ visit: Visit) -> String {
             switch self {
             case .supplementary: visit.tr("Supplementary education")
@@ -19,7 +19,7 @@ struct CourseOffer: Sendable, Equatable {
         }
     }
 
-    /// When it is studied; a pupil chooses one of them (TS-08).
+    /// A range of days in which the course is taught; a pupil chooses one period of the course (TS-08).
     struct Period: Sendable, Equatable {
         let id: UUID
         let from: Day
@@ -34,7 +34,7 @@ struct CourseOffer: Sendable, Equatable {
         /// Whether a pupil can still join the period.
         func isOpen(on day: Day) -> Bool { (decided == nil || groupID != nil) && day <= until }
 
-        /// `11 января – 31 мая`.
+        /// Returns the period's dates as text: `11 января – 31 мая`.
         func text(_ visit: Visit) -> String { visit.format.days(from, until) }
     }
 
@@ -43,14 +43,14 @@ struct CourseOffer: Sendable, Equatable {
     let kind: Kind
     let title: String
     let about: String
-    /// Empty for everybody.
+    /// The school grades whose pupils may sign up; empty means all grades.
     let grades: [Int]
     let teacherID: UUID
     let times: [WeeklyTime]
-    /// With fewer pupils it does not open.
+    /// The minimum number of pupils; with fewer the course does not open.
     let smallest: Int
     let largest: Int
-    /// When pupils sign up.
+    /// When the sign-up opens.
     let opens: Date
     let closes: Date
     let hasEnded: Bool
@@ -61,7 +61,7 @@ struct CourseOffer: Sendable, Equatable {
     static let maximumPupils = 500
 
     var address: String { Routes.address("/journal/course-offers/{offer}", id) }
-    /// Where a pupil chooses it.
+    /// The URL of the page where a pupil signs up for the course.
     var choosing: String { Routes.address("/journal/courses/{offer}", id) }
 
     func isOpen(at now: Date) -> Bool { !hasEnded && opens <= now && now < closes }
@@ -71,12 +71,12 @@ struct CourseOffer: Sendable, Equatable {
         return grades.isEmpty || grades.contains(grade)
     }
 
-    /// The first of its weekly times that overlaps with the other course; nil when none does.
+    /// Returns this course's first weekly time that overlaps with the other course; nil when none does.
     func meets(_ other: CourseOffer) -> WeeklyTime? { times.first { time in other.times.contains(where: time.meets) } }
 
     // MARK: - Said
 
-    /// `запись до 10 января, 20:00`.
+    /// Returns the state of the sign-up window as text: `запись до 10 января, 20:00`.
     func window(_ visit: Visit) -> String {
         func text(_ moment: Date) -> String {
             visit.format.date(visit.zone.day(of: moment), thisYear: visit.today.year) + ", " + visit.format.time(moment)
@@ -85,7 +85,7 @@ struct CourseOffer: Sendable, Equatable {
         return isOpen(at: visit.now) ? visit.tr("sign-up until %@", text(closes)) : visit.tr("the sign-up is over")
     }
 
-    /// `Для 9–11 классов`; nil for everybody.
+    /// Returns the course's grades as text (`Для 9–11 классов`); nil when it is open to all grades.
     func audience(_ visit: Visit) -> String? { grades.isEmpty ? nil : visit.tr("grades %@", GradeRange.text(grades)) }
 
     // MARK: - Kept
@@ -132,7 +132,7 @@ struct CourseOffer: Sendable, Equatable {
 
     // MARK: - Who may
 
-    /// The course's teacher may read it while he works at the school; others need a right over the school.
+    /// Authorizes reading a course: its teacher while employed at the school, others by a right over the school.
     static let readable = RouteSubject.resolved { visit, transaction in
         guard let offer = try find(try visit.uuid("offer"), in: transaction) else { return nil }
         let isOwn =

@@ -46,7 +46,7 @@ struct OfferCourses {
         return .seeOther(address)
     }
 
-    /// Changes a course. Added seats are offered to those who wait.
+    /// Changes a course. Added seats are offered to the pupils on the waiting list.
     func change(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in

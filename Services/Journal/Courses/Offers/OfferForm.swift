@@ -19,9 +19,11 @@ struct OfferForm: Sendable {
     let opens: Date
     let closes: Date
 
+    /// Reads and validates the form.
+    ///
     /// - Parameters:
-    ///   - known: what holds where the form says nothing; nil for a new course.
-    ///   - taken: how many have a place already.
+    ///   - known: the existing course, which supplies the fields that the form omits; nil for a new course.
+    ///   - taken: how many seats are already taken; the maximum size cannot be lower.
     init(_ reader: FormReader, _ known: CourseOffer?, staff: [PersonRecord], taken: Int = 0) throws {
         let (inputs, changeable, visit) = (Self.inputs, Self.inputs.changeable, reader.visit)
         let defaults = OfferInputs.Defaults(known, visit)

@@ -5,7 +5,7 @@ import Web
 
 /// The fields of a course.
 struct OfferInputs: Inputs {
-    /// Those that can be changed as long as somebody can sign up; the others are said once.
+    /// The fields that can be edited while the course takes sign-ups; the others are set once, at creation.
     struct Changeable: Inputs {
         let title = Input.line("title", .tr("What the course is called"), maximumLength: CourseOffer.maximumTitleLength)
         let about = Input.text("about", .tr("About the course"), maximumLength: CourseOffer.maximumAboutLength).or("")
@@ -20,7 +20,7 @@ struct OfferInputs: Inputs {
         let closesTime = Input.time("closes-time", .tr("until (time)"))
     }
 
-    /// What a fresh page shows, and what holds for a field that a program leaves out.
+    /// The values that the form shows at first, also used for fields that a request omits.
     struct Defaults {
         let smallest: Int
         let largest: Int
@@ -37,10 +37,10 @@ struct OfferInputs: Inputs {
         }
     }
 
-    /// How far ahead a course can be, and how long, in days.
+    /// How many days from today a course's dates may lie, and how many days a period may last.
     private static let farthest = 400
 
-    /// Read where one of its days is filled in.
+    /// The optional second period, which is read only when one of its two days is filled in.
     static let secondPeriod = period(
         day("first-2", .tr("First day of another period"), hint: .tr("Where pupils choose between two periods; otherwise leave it empty.")),
         .day("last-2", .tr("Last day of another period")))
@@ -69,7 +69,7 @@ struct OfferInputs: Inputs {
         PeriodInput(first, last, maximumDays: farthest, error: .tr("The last day: not before the first, and at most a year later."))
     }
 
-    /// - Parameter known: the course that is changed; nil for a new one.
+    /// Returns the form's fields: all for a new course (`known` is nil), only the editable ones for an existing one.
     func fields(_ form: FormRenderer, _ known: CourseOffer?, staff: [PersonRecord]) -> [Field] {
         let defaults = Defaults(known, form.visit)
         let (title, about) = (form.field(changeable.title, known?.title), form.field(changeable.about, known?.about))

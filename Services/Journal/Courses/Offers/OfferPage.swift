@@ -9,7 +9,7 @@ struct OfferPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let name: String
-        /// `9А · 14 декабря, 9:02`.
+        /// The pupil's class and the time of signing up: `9А · 14 декабря, 9:02`.
         let detail: String
         let state: Tag
     }
@@ -17,10 +17,10 @@ struct OfferPage: Page {
     struct Part: Encodable, Sendable, Equatable {
         let id: String
         let title: String
-        /// `Записано 12 из 15, нужно хотя бы 10`.
+        /// The seats taken, available and needed: `Записано 12 из 15, нужно хотя бы 10`.
         let numbers: String
         let waiting: String?
-        /// Where the group is that has come of it.
+        /// The URL of the period's study group; nil until the course opens.
         let group: String?
         let rows: [Row]
         let isEmpty: Bool
@@ -47,7 +47,7 @@ extension OfferPage {
         let lists: [SignUpList]
         let pupils: [UUID: ChildRecord]
         let teacher: String?
-        /// Who can be named as its teacher; nil when the reader may not change the course.
+        /// The staff who can be chosen as the course's teacher; nil when the user may not change the course.
         let staff: [PersonRecord]?
     }
 

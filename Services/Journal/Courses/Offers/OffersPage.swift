@@ -4,18 +4,19 @@ import Kernel
 import Postgres
 import Web
 
-/// The courses that a school offers, each with how many have signed up (TS-09): for the deputy head all of them, for a teacher his own.
+/// The list of a school's courses with their numbers of sign-ups (TS-09).
+/// The deputy head sees all courses, a teacher only his own.
 struct OffersPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let detail: String
         let address: String
-        /// `12 из 15`.
+        /// The seats taken out of all seats: `12 из 15`.
         let places: String
         let waiting: String?
     }
 
-    /// Where a new one is made.
+    /// A button that leads to the form for a new course of one school.
     struct Making: Encodable, Sendable, Equatable {
         let button: String
         let address: String
@@ -33,7 +34,7 @@ struct OffersPage: Page {
 }
 
 extension OffersPage {
-    /// How many of those that are over are still listed.
+    /// How many courses whose sign-up is over are still listed.
     private static let maximumPastOffers = 30
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -15,7 +15,7 @@ struct ChooseCourse {
     }
 
     static let inputs = Fields()
-    /// Whether he takes the place that is offered.
+    /// Whether the pupil accepts the offered seat.
     static let takesPlace = Input.choice("answer", among: [("yes", true, nil), ("no", false, nil)]).or(false)
 
     let database: Database
@@ -25,7 +25,8 @@ struct ChooseCourse {
     static let passed = Problem(.conflict, "This place has gone to the next who waited")
     static let begun = Problem(.conflict, "The course has begun: tell its teacher that you want to leave")
 
-    /// The course in the request's path, with the signed-in pupil. It is not found unless it is offered to him or he has chosen it.
+    /// Returns the course in the request's path, the signed-in pupil, and his sign-up if he has one.
+    /// Throws `notFound` unless the course is offered to him or he has signed up for it.
     static func named(
         _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> (pupil: ChildRecord, offer: CourseOffer, own: SignUp?) {
@@ -85,7 +86,7 @@ struct ChooseCourse {
         if let clash { throw FieldErrors(inputs.second, clash.sentence(visit)) }
     }
 
-    /// He takes the place that is offered, or leaves it to the next.
+    /// Accepts the seat offered to the pupil, or declines it in favour of the next on the waiting list.
     func answer(_ visit: Visit) async throws -> Answer {
         let isWanted = try await visit.formReader()[Self.takesPlace] ?? false
         let isHis = try await change(visit) { list, person in

@@ -9,7 +9,7 @@ struct CourseClash: Sendable, Equatable {
     let time: WeeklyTime
     let what: String
 
-    /// `В это время вы заняты: среда, 14:00–14:45, Алгебра.`
+    /// Returns the error message: `В это время вы заняты: среда, 14:00–14:45, Алгебра.`
     func sentence(_ visit: Visit) -> String { visit.tr("You are busy at that time: %@, %@.", time.text(visit), what) }
 
     /// A weekly lesson, club or programme of the pupil at the course's hours. Changes of single days are ignored.
@@ -37,7 +37,7 @@ struct CourseClash: Sendable, Equatable {
         return met.map { CourseClash(time: $0.time, what: $0.group.title) }
     }
 
-    /// Another course that he has or waits for.
+    /// Returns a clash with another course in which the pupil has a seat or waits for one; nil if there is none.
     static func withCourses(
         of pupil: UUID, _ offer: CourseOffer, _ period: CourseOffer.Period, besides: Set<UUID> = [], in transaction: borrowing Transaction
     ) throws -> CourseClash? {

@@ -4,12 +4,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The group of a course that has opened: a journal, its teacher, and whoever has a place (TS-09).
+/// The study group of a course that has opened: its gradebook, its teacher and the admitted pupils (TS-09).
 struct CourseGroup {
     let offer: CourseOffer
     let period: CourseOffer.Period
 
-    /// Derived from the period, so that creating the group twice gives one group.
+    /// The group's identifier, derived from the period so that creating the group twice gives one group.
     var id: UUID { period.groupID ?? .derived(from: period.id, "course group") }
 
     /// The group's title, with the period's dates when the course has several periods.

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One course as a pupil reads it, where he chooses the period and what he would like otherwise (TS-08).
+/// A pupil's page of one course, where he chooses a period and a second-choice course (TS-08).
 struct CoursePage: Page {
     static let template = "courses/show"
     let title: String
@@ -13,9 +13,9 @@ struct CoursePage: Page {
     let times: String
     let about: String?
     let address: String
-    /// Whether he can sign up now.
+    /// Whether the pupil can sign up now.
     let isOpen: Bool
-    /// Why he cannot.
+    /// Why the pupil cannot sign up; shown when `isOpen` is false.
     let reason: String
     let periodField: Field?
     let secondField: Field?
@@ -28,7 +28,7 @@ extension CoursePage {
         let teacher: String?
         /// One for each period of the course.
         let lists: [SignUpList]
-        /// The courses that can be his second choice.
+        /// The courses that can be the pupil's second choice.
         let others: [CourseOffer]
     }
 

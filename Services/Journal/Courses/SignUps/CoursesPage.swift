@@ -4,16 +4,16 @@ import Kernel
 import Postgres
 import Web
 
-/// «Модульные курсы»: what a pupil has chosen and what has become of it, and below it what the school offers him (TS-06, TS-07).
+/// The page «Модульные курсы»: a pupil's sign-ups with their states, then the courses on offer (TS-06, TS-07).
 struct CoursesPage: Page {
     struct Own: Encodable, Sendable, Equatable {
         let title: String
-        /// `11 января – 31 мая · среда, 15:00–15:45`.
+        /// The period and the weekly times: `11 января – 31 мая · среда, 15:00–15:45`.
         let detail: String
         let state: Tag
-        /// What he should know or do.
+        /// A note on the sign-up's state, such as the position on the waiting list or the deadline to answer.
         let note: String?
-        /// Whether a place waits for his answer.
+        /// Whether a seat is offered to the pupil and awaits his answer.
         let isOffered: Bool
         let address: String
         let withdrawal: Confirmation?

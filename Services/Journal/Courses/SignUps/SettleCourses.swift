@@ -6,19 +6,19 @@ import Messaging
 import Postgres
 import Service
 
-/// Applies the deadlines of a school's courses: an unanswered seat goes to the next who waits, and when the sign-up is over, a
-/// course opens or does not (CO-3, CO-5).
+/// Applies the deadlines of a school's courses (CO-3, CO-5).
+/// An unanswered seat goes to the next on the waiting list, and when the sign-up is over, a course opens or does not.
 struct SettleCourses {
     let school: UUID
 
-    /// Who was admitted and is in the group no more: he has left the school, or was taken out.
+    /// The SQL condition that an admitted pupil is no longer in the group: he left the school or was removed.
     private static let isOut: SQL = """
         (s.state = 'admitted' and not exists (
             select from study_group_member m where m.group_id = p.group_id and m.person_id = s.person_id
                 and (m.until_on is null or m.until_on >= p.until_on)))
         """
 
-    /// The schools where something is to be done.
+    /// Returns the schools with a course to settle: an ended sign-up, an expired offer, a closed group or a lost pupil.
     static func due(at now: Date, in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows(
             """
@@ -32,7 +32,7 @@ struct SettleCourses {
             """, as: UUID.self)
     }
 
-    /// - Returns: how many lists have changed.
+    /// Settles the school's courses, publishes the changes, and returns how many sign-up lists have changed.
     @discardableResult
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         try CourseOffer.lock(school, in: transaction)
@@ -95,8 +95,10 @@ struct SettleCourses {
         let list: SignUpList
     }
 
-    /// Of the courses whose sign-up is over the one to decide about now: first those with enough pupils, then those that will never have
-    /// them. Of the others the one with the fewest: its pupils' second choice may be what another one lacks.
+    /// Returns the next undecided period among the courses whose sign-up is over.
+    ///
+    /// Periods with enough pupils come first, then periods that can never get enough. Of the rest, the one with the
+    /// fewest pupils is next: its pupils' second choices may fill another course.
     private func next(at now: Date, in transaction: borrowing Transaction) throws -> (CourseOffer, CourseOffer.Period)? {
         var due: [Due] = []
         for offer in try CourseOffer.found("school_id = \(school) and not ended and closes_at <= \(now)", in: transaction) {
@@ -123,7 +125,7 @@ struct SettleCourses {
         try transaction.execute("update course_period set decided_at = \(now), group_id = \(group.id) where id = \(period.id)")
     }
 
-    /// The course does not open: everybody goes to his second choice, if there is room (CO-5).
+    /// Records that the period does not open, and moves each pupil to his second choice if it has room (CO-5).
     func shut(
         _ offer: CourseOffer, _ period: CourseOffer.Period, at now: Date, on today: Day, in transaction: borrowing Transaction
     ) throws {
@@ -161,7 +163,7 @@ struct CourseRound: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: how many lists have changed.
+    /// Settles the courses of every school that is due, and returns how many sign-up lists have changed.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try SettleCourses.due(at: now, in: $0) }

@@ -28,17 +28,17 @@ struct SignUp: Sendable, Equatable {
     let periodID: UUID
     let personID: UUID
     fileprivate(set) var state: State
-    /// The number of his seat, from 1 to the size of the course; nil without a seat.
+    /// The pupil's seat number, from 1 to the size of the course; nil without a seat.
     fileprivate(set) var seat: Int?
-    /// His position in the order of signing up.
+    /// The pupil's position in the order of signing up.
     let number: Int
     let signedAt: Date
-    /// The deadline for accepting an offered seat. It is kept after he has missed it.
+    /// The deadline for accepting an offered seat. It stays set after the pupil has missed it.
     fileprivate(set) var offeredUntil: Date?
-    /// The period of his second choice, where he goes if this course does not open.
+    /// The period of the pupil's second choice, to which he moves if this course does not open.
     let secondID: UUID?
 
-    /// The same for the same pupil and course, however often he changes his mind.
+    /// An identifier derived from the course and the pupil, so it stays the same when he signs up again.
     var id: UUID { .derived(from: offerID, "sign-up \(personID.text)") }
 
     /// The sign-ups that meet a condition, in the order of signing up.
@@ -57,14 +57,14 @@ struct SignUp: Sendable, Equatable {
     }
 }
 
-/// Everybody who came to a course for one of its periods: who has a place, and who waits for one in the order in which they came (CO-3).
+/// All sign-ups for one period of a course: the pupils with a seat, and the waiting list in order of arrival (CO-3).
 struct SignUpList: Sendable, Equatable {
-    /// How long a free place waits for an answer.
+    /// How long a pupil has to accept an offered seat.
     static let patience: TimeInterval = 48 * 3600
 
     let offerID: UUID
     let periodID: UUID
-    /// How many can learn there.
+    /// The maximum number of pupils.
     let largest: Int
     private(set) var all: [SignUp]
     private var saved: [SignUp]
@@ -112,7 +112,7 @@ struct SignUpList: Sendable, Equatable {
         offerSeats(at: now)
     }
 
-    /// He takes the place that he was offered.
+    /// Accepts the seat that was offered to the pupil.
     ///
     /// - Returns: false when the offer has expired.
     mutating func accept(_ person: UUID, at now: Date) -> Bool {
@@ -130,7 +130,7 @@ struct SignUpList: Sendable, Equatable {
         offerSeats(at: now)
     }
 
-    /// Each free place goes to the first who waits.
+    /// Offers each free seat to the first pupil on the waiting list.
     private mutating func offerSeats(at now: Date) {
         while let seat = freeSeat, let first = all.filter({ $0.state == .waiting }).min(by: { $0.number < $1.number }),
             let index = all.firstIndex(of: first)
@@ -139,9 +139,9 @@ struct SignUpList: Sendable, Equatable {
         }
     }
 
-    /// The course opens: whoever has a place and has said so learns there.
+    /// Admits every pupil with a confirmed seat, once the course has opened.
     ///
-    /// - Returns: who is new there.
+    /// - Returns: the newly admitted pupils.
     mutating func admit() -> [UUID] {
         var admitted: [UUID] = []
         for index in all.indices where all[index].state == .signedUp {
@@ -153,7 +153,7 @@ struct SignUpList: Sendable, Equatable {
 
     /// Closes the list of a course that does not open or ends early. If it has begun, admitted pupils stay admitted.
     ///
-    /// - Returns: who wanted it, in the order in which they came.
+    /// - Returns: the sign-ups that were cancelled, in the order of signing up.
     @discardableResult
     mutating func close(hasBegun: Bool = false) -> [SignUp] {
         let left = all.filter { $0.state.isOpen && !(hasBegun && $0.state == .admitted) }.sorted { $0.number < $1.number }
@@ -172,7 +172,7 @@ struct SignUpList: Sendable, Equatable {
             all: try SignUp.found("period_id = \(period.id)", in: transaction))
     }
 
-    /// The lists of all periods of some offers, in their order, by one statement.
+    /// Returns the sign-up lists of all periods of the given courses, in order, using one query.
     static func of(_ offers: [CourseOffer], in transaction: borrowing Transaction) throws -> [SignUpList] {
         guard !offers.isEmpty else { return [] }
         let all = Dictionary(grouping: try SignUp.found("offer_id = any(\(offers.map(\.id)))", in: transaction), by: \.periodID)

@@ -55,7 +55,7 @@ enum SignUpStates {
 
     /// Publishes every sign-up and group that has changed since it was last published.
     ///
-    /// - Parameter school: whose groups; nil for all.
+    /// - Parameter school: the school whose groups are published; nil for all schools.
     static func tell(groupsOf school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let ids = try transaction.rows(
             """

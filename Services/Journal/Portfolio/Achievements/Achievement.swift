@@ -3,11 +3,11 @@ import Kernel
 import Postgres
 import Web
 
-/// Something that a pupil has achieved, with how far he came in each round.
+/// An entry of a pupil's portfolio, such as an olympiad, with his result in each round.
 struct Achievement: Sendable, Equatable, Identifiable {
     struct Result: Sendable, Equatable {
         let value: AchievementResult
-        /// A round that a family adds to a confirmed achievement needs its own confirmation.
+        /// Whether a teacher has confirmed this round; one that a family adds later needs its own confirmation.
         let isConfirmed: Bool
     }
 
@@ -19,16 +19,16 @@ struct Achievement: Sendable, Equatable, Identifiable {
     let subject: String?
     let form: String?
     let day: Day
-    /// The teacher who prepared the pupil; it appears in his portfolio too (PF-07).
+    /// The teacher who prepared the pupil; the achievement appears in that teacher's portfolio too (PF-07).
     let preparedBy: UUID?
     let addedBy: String
     let addedAt: Date
     let confirmedBy: String?
     let confirmedAt: Date?
-    /// Why a teacher could not confirm it.
+    /// The reason for which a teacher returned the achievement unconfirmed; nil unless it is returned.
     let returned: String?
     let version: Int
-    /// By the number of the round.
+    /// The results, keyed by round number.
     var results: [Int: Result] = [:]
 
     static let maximumTitleLength = 120
@@ -36,9 +36,9 @@ struct Achievement: Sendable, Equatable, Identifiable {
     static let maximumLineLength = 300
 
     var isConfirmed: Bool { confirmedAt != nil }
-    /// Whether something in it has the sign «н/п» (PF-11).
+    /// Whether the achievement or any of its rounds is unconfirmed, which schools mark «н/п» (PF-11).
     var isUnconfirmed: Bool { !isConfirmed || results.values.contains { !$0.isConfirmed } }
-    /// Whether a teacher is to look at it.
+    /// Whether the achievement awaits a teacher's review.
     var isWaiting: Bool { isUnconfirmed && returned == nil }
 
     /// The points of a round by the school's table of its year; zero until it is confirmed (PF-10, D-12).
@@ -51,7 +51,7 @@ struct Achievement: Sendable, Equatable, Identifiable {
         section.rounds.indices.reduce(0) { $0 + points(in: section, round: $1 + 1) }
     }
 
-    /// Whether somebody may change a round: his family as long as nobody has confirmed what stands there, staff always.
+    /// Whether the user may change a round's result: staff always, the family until that result is confirmed.
     func mayChange(round: Int, isStaff: Bool) -> Bool { isStaff || !isConfirmed || results[round]?.isConfirmed != true }
 }
 
@@ -71,13 +71,13 @@ extension Achievement {
             """, as: Achievement.self)
     }
 
-    /// Of some pupils, the newest first.
+    /// Returns the achievements of the given pupils, newest first.
     static func of(_ people: [UUID], in transaction: borrowing Transaction) throws -> [Achievement] {
         guard !people.isEmpty else { return [] }
         return try found("person_id = any(\(people)) order by day desc, id desc", in: transaction)
     }
 
-    /// Those that stand in a teacher's own portfolio, the newest first (PF-07).
+    /// Returns the achievements for which the teacher prepared a pupil, newest first (PF-07).
     static func prepared(by teacher: UUID, in transaction: borrowing Transaction) throws -> [Achievement] {
         try found("prepared_by = \(teacher) order by day desc, id desc", in: transaction)
     }
@@ -87,7 +87,7 @@ extension Achievement {
         try found("id = \(id) and person_id = \(child)", in: transaction).first
     }
 
-    /// The same, locked until the transaction ends.
+    /// Returns the pupil's achievement, locked until the transaction ends; throws `notFound` if there is none.
     static func locked(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> Achievement {
         // By itself: the rounds must be read after the wait for the lock.
         try transaction.execute("select id from achievement where id = \(id) and person_id = \(child) for update")

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What is said of an achievement when it is added or corrected; what one section does not ask is nil.
+/// The form fields for adding or correcting an achievement; a field that its section does not use is nil.
 struct AchievementFields: Encodable, Sendable, Equatable {
     let address: String
     /// The identifier of the portfolio section that the achievement belongs to.
@@ -13,9 +13,9 @@ struct AchievementFields: Encodable, Sendable, Equatable {
     let subject: Field
     let form: Field?
     let day: Field
-    /// In whose portfolio it stands, too.
+    /// The choice of the teacher who prepared the pupil, whose portfolio then shows the achievement too.
     let teacher: Field?
-    /// How far he came already; later rounds are filled in the portfolio.
+    /// The round reached so far; later rounds are filled in on the portfolio page.
     let round: Field?
     let result: Field?
     let defence: Field?
@@ -23,9 +23,11 @@ struct AchievementFields: Encodable, Sendable, Equatable {
 }
 
 extension AchievementFields {
+    /// Builds the fields for the given section.
+    ///
     /// - Parameters:
-    ///   - achievement: the one that is corrected; nil for a new one.
-    ///   - teachers: who may have prepared it, the class teacher first.
+    ///   - achievement: the achievement being corrected; nil for a new one.
+    ///   - teachers: the teachers who may have prepared the pupil, the class teacher first.
     init(
         address: String, _ section: AchievementSection, correcting achievement: Achievement? = nil, teachers: [PersonRecord],
         _ renderer: FormRenderer
@@ -59,7 +61,7 @@ extension AchievementFields {
     }
 }
 
-/// The same as it was sent, once it can be kept.
+/// The validated values of an achievement's form, ready to be stored.
 struct AchievementText: Sendable {
     let title: String
     let subject: String?
@@ -68,10 +70,12 @@ struct AchievementText: Sendable {
     let preparedBy: UUID?
     let files: [FormFile]
 
+    /// Reads and validates the form.
+    ///
     /// - Parameters:
-    ///   - old: what is being corrected.
-    ///   - errors: of the form's other fields.
-    /// - Throws: `FieldErrors` with everything that is wrong with it at once.
+    ///   - old: the achievement being corrected; nil for a new one.
+    ///   - errors: the errors already found in the form's other fields.
+    /// - Throws: `FieldErrors` with all validation errors at once.
     init(
         _ reader: FormReader, in section: AchievementSection, correcting old: Achievement? = nil, teachers: [PersonRecord],
         besides errors: FieldErrors = FieldErrors()
@@ -88,7 +92,7 @@ struct AchievementText: Sendable {
 }
 
 extension AchievementText {
-    /// Who may have prepared a pupil: whoever teaches him, the class teacher first.
+    /// Returns the pupil's teachers, the class teacher first; any of them may be named as having prepared him.
     static func teachers(of child: ChildRecord, on day: Day, in transaction: borrowing Transaction) throws -> [PersonRecord] {
         guard let schoolClass = child.classID, !child.hasLeft else { return [] }
         return try Teachings(of: child.id, schoolClass, school: child.schoolID, on: day, in: transaction).people.map(\.person)

@@ -5,7 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// What families and teachers do with achievements. What a family writes waits for a teacher; what a teacher writes stands (PF-11, PF-12).
+/// Handles the forms by which families and teachers edit achievements.
+/// A family's entry awaits a teacher's confirmation; a teacher's entry is confirmed at once (PF-11, PF-12).
 struct AchievementForms {
     static let inputs = AchievementInputs()
     let database: Database
@@ -97,7 +98,7 @@ struct AchievementForms {
         return Self.page(of: child, id, done)
     }
 
-    /// Fills a round, changes it or empties it (PF-08).
+    /// Sets, changes or clears the result of a round (PF-08).
     func fill(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
         let reader = try await visit.formReader()

@@ -4,7 +4,7 @@ import Web
 
 /// The fields of an achievement. Labels that depend on its section are given by ``AchievementFields``.
 struct AchievementInputs: Inputs {
-    /// What is asked of a new one alone.
+    /// The fields that only the form of a new achievement has.
     struct Adding: Inputs {
         let section = Input.identifier("section").optional
         let round = Input.whole("round", .tr("Round"), in: 1...AchievementSection.maximumRounds).or(1)
@@ -12,28 +12,28 @@ struct AchievementInputs: Inputs {
         let isDefended = Input.choice("defence", among: [("", false, .tr("not yet")), ("yes", true, .tr("yes"))]).or(false)
     }
 
-    /// A teacher agrees.
+    /// The fields of the form by which a teacher confirms an achievement.
     struct Confirming: Inputs {
         enum List: String, CaseIterable {
             case schoolClass = "class"
             case teacher
         }
 
-        /// What he has read.
+        /// The version of the achievement that the teacher saw.
         let version = Input.whole("version", in: 0...Int(Int32.max))
-        /// The list to which he comes back.
+        /// The list page to redirect to afterwards.
         let from = Input.choice("from", of: List.allCases).optional
     }
 
     static let adding = Adding()
     static let confirming = Confirming()
-    /// How a round ended; nothing empties it.
+    /// The result of a round; an empty value clears the round.
     static let result = Input.choice("result", .tr("How it ended"), of: AchievementResult.allCases).optional
-    /// Why a teacher returns it.
+    /// The teacher's reason for returning an achievement to the family.
     static let reason = Input.line("reason", .tr("What has to be put right"), maximumLength: Achievement.maximumLineLength)
         .ifEmpty(.tr("Write at least a word."))
 
-    /// How long ago something may have been, in days: a portfolio goes back to the first grade.
+    /// How many days in the past an achievement may be dated: a portfolio goes back to the first grade.
     private static let maximumDaysAgo = 12 * 366
 
     let title = Input.line("title", maximumLength: Achievement.maximumTitleLength).ifEmpty(.tr("Write what it is."))

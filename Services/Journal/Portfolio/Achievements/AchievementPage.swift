@@ -6,16 +6,16 @@ import Kernel
 import Postgres
 import Web
 
-/// One achievement: what is known of it, its rounds, its files, and what the reader may do with it.
+/// The page of one achievement: its details, rounds and files, and the actions that the user may take.
 struct AchievementPage: Page {
     struct Round: Encodable, Sendable, Equatable {
         let title: String
         let cell: RoundCell
-        /// What it counts; nil as long as it counts nothing.
+        /// The round's points as text; nil while it earns none.
         let points: String?
     }
 
-    /// What a teacher decides about what a family has added (PF-12).
+    /// The forms by which a teacher confirms or returns an achievement that a family has added (PF-12).
     struct Decision: Encodable, Sendable, Equatable {
         let confirmation: String
         /// The version on the page. The confirmation fails if the achievement has changed since.

@@ -5,20 +5,20 @@ import Kernel
 import Postgres
 import Web
 
-/// What a family has added and a teacher has still to look at, with all that he needs to decide.
+/// An achievement that awaits a teacher's confirmation, with the details he needs to decide.
 struct WaitingAchievement: Encodable, Sendable, Equatable {
     let name: String
     let title: String
     let address: String
     let kind: String
     let detail: String
-    /// How far he came; nil where nothing is written.
+    /// The results of the rounds as text; nil when there are none.
     let results: String?
     let added: String
     let files: [AttachedLink]
     let hasFiles: Bool
     let version: Int
-    /// The list to which one comes back: `class` or `teacher`.
+    /// The list page to return to after confirming: `class` or `teacher`.
     let from: String
 
     init(
@@ -58,7 +58,7 @@ struct ClassPortfolioPage: Page {
     let hasWaiting: Bool
     let pupils: [Row]
     let hasPupils: Bool
-    /// The address where the school sets its points; nil when the reader may not.
+    /// The URL of the school's points settings; nil when the user may not change them.
     let settings: String?
 }
 

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Добавить»: first the type, then what that type asks (PF-04, PF-05).
+/// The page «Добавить» for a new achievement: a choice of its type, then that type's fields (PF-04, PF-05).
 struct NewAchievementPage: Page {
     static let template = "portfolio/new"
     let title: String
@@ -17,7 +17,7 @@ struct NewAchievementPage: Page {
     /// What the chosen type is called.
     let type: String
     let fields: AchievementFields
-    /// Whether a teacher has to look at it first.
+    /// Whether the new achievement will need a teacher's confirmation.
     let waits: Bool
 }
 

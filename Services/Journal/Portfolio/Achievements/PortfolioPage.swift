@@ -10,7 +10,7 @@ struct PortfolioPage: Page {
     struct Area: Encodable, Sendable, Equatable {
         let title: String
         let link: String
-        /// `40%`, for the bar.
+        /// The width of the area's bar: `40%`.
         let width: String
         /// The share and the number of achievements, as text.
         let words: String
@@ -19,7 +19,7 @@ struct PortfolioPage: Page {
     struct Study: Encodable, Sendable, Equatable {
         let subject: String
         let average: String
-        /// What his teachers have set for the periods of this year.
+        /// The pupil's final marks for the periods of this year, joined by commas.
         let results: String
     }
 
@@ -33,7 +33,7 @@ struct PortfolioPage: Page {
     let siblings: LinkRow?
     let done: String?
     let rating: String
-    /// Nil where the class is too small.
+    /// The class's average points; nil when the class is too small to hide a single pupil's points.
     let classAverage: String?
     let areas: [Area]
     let hasAreas: Bool
@@ -41,20 +41,20 @@ struct PortfolioPage: Page {
     let hasStudies: Bool
     /// The address of the pupil's results.
     let marks: String
-    /// The page shows those that have an achievement.
+    /// The portfolio's sections; the page shows only those that have an achievement.
     let sections: [PortfolioSection]
     let isEmpty: Bool
-    /// Where something is added; nil for whoever reads only.
+    /// The URL of the form for a new achievement; nil when the user may only read.
     let addition: String?
 }
 
 extension PortfolioPage {
-    /// The section that is unfolded.
+    /// The query parameter that names the section to show expanded.
     static let openSection = Input.identifier("open")
 
     private struct Reading {
         let child: ChildRecord
-        /// The pupils of his class.
+        /// The pupil's class, as the identifiers of its pupils.
         let pupils: [UUID]
         let rating: Rating
         let powers: Powers
@@ -105,7 +105,7 @@ extension PortfolioPage {
         hasAreas = !areas.isEmpty
     }
 
-    /// This school year by subject, from the gradebook.
+    /// Returns the pupil's average and final marks in each subject for this school year.
     private static func studies(of child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> [Study] {
         let card = try ReportCard(of: child, period: "\(StudyPeriods.year(of: visit.today))", today: visit.today, in: tx)
         let results = Dictionary(grouping: try SubjectResult.of([child], years: [card.period.year], in: tx), by: \.subject)
@@ -117,12 +117,12 @@ extension PortfolioPage {
     }
 }
 
-/// A section of the portfolio, which a press opens: achievements as rows, rounds as columns with their sums (PF-08 to PF-10).
+/// A collapsible section of the portfolio: achievements as rows, rounds as columns with sums (PF-08 to PF-10).
 struct PortfolioSection: Encodable, Sendable, Equatable {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let address: String
-        /// With its year, for paper.
+        /// The achievement's date, always with the year, for printing.
         let date: String
         let tag: Tag?
         let cells: [RoundCell]
@@ -132,23 +132,25 @@ struct PortfolioSection: Encodable, Sendable, Equatable {
     let id: String
     let title: String
     let isOpen: Bool
-    /// What it comes to, how many achievements, what one counts on average, and their share.
+    /// The section's total points, number of achievements, average points, and share of all achievements.
     let summary: String
     let columns: [String]
     let rows: [Row]
     let hasRows: Bool
-    /// By round.
+    /// The sum of points in each round.
     let sums: [Int]
     let total: Int
-    /// Where one more is added to it.
+    /// The URL of the form that adds an achievement to this section; nil when none can be added.
     let addition: String?
     let area: PortfolioPage.Area?
 }
 
 extension PortfolioSection {
+    /// Builds the section's table and summary.
+    ///
     /// - Parameters:
-    ///   - achievements: the pupil's in this section.
-    ///   - all: how many confirmed ones he has in all sections.
+    ///   - achievements: the pupil's achievements in this section.
+    ///   - all: the number of his confirmed achievements in all sections.
     init(
         _ section: AchievementSection, _ achievements: [Achievement], among all: Int, addition: String?, mayChange: Bool, isStaff: Bool,
         _ visit: Visit

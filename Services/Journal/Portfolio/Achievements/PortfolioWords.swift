@@ -9,32 +9,32 @@ enum PortfolioWords {
         return result == .part ? visit.tr("took part") : visit.tr("won place %@", result.rawValue)
     }
 
-    /// What stands in a cell: the place, «у», or a tick where there are no places.
+    /// Returns a result's symbol in the table: the place, «у» for participation, or a tick in a section without places.
     static func sign(_ result: AchievementResult, in section: AchievementSection) -> String {
         section.kind == .presence ? "✓" : result.rawValue
     }
 
-    /// `Школьный: 1 место, Муниципальный: участие`.
+    /// Returns the results of all rounds as text: `Школьный: 1 место, Муниципальный: участие`.
     static func results(_ achievement: Achievement, in section: AchievementSection, _ visit: Visit) -> String {
         section.rounds.enumerated().compactMap { index, round in
             achievement.results[index + 1].map { "\(round.title): \(result($0.value, in: section, visit))" }
         }.joined(separator: ", ")
     }
 
-    /// `Биология · очно · 12 ноября`.
+    /// Returns the subject, form of participation and date: `Биология · очно · 12 ноября`.
     static func detail(_ achievement: Achievement, _ visit: Visit) -> String {
         [achievement.subject, achievement.form, visit.format.date(achievement.day, thisYear: visit.today.year)].compactMap(\.self)
             .joined(separator: " · ")
     }
 
-    /// `н/п`, as schools write it (PF-11).
+    /// Returns the tag «returned» or «not confirmed» (`н/п`, as schools write it, PF-11); nil once confirmed.
     static func tag(_ achievement: Achievement, _ visit: Visit) -> Tag? {
         if achievement.returned != nil { return .alarm(visit.tr("returned")) }
         return achievement.isUnconfirmed ? .wait(visit.tr("not confirmed")) : nil
     }
 }
 
-/// What a page says after something was done.
+/// The outcome of an action on the portfolio, which the next page shows as a message.
 enum PortfolioDone: String, CaseIterable {
     case added, saved, removed, confirmed, returned, changed, locked
 
@@ -55,7 +55,8 @@ enum PortfolioDone: String, CaseIterable {
     static func said(_ visit: Visit) -> String? { visit.query(input).map { visit.tr($0.words) } }
 }
 
-/// How far somebody came in one round, and the buttons that change it: a press opens them, so that they are there for keyboard and thumb.
+/// A table cell with one round's result and the buttons that change it.
+/// The buttons open on a press, so they work with a keyboard and on a touch screen.
 struct RoundCell: Encodable, Sendable, Equatable {
     struct Choice: Encodable, Sendable, Equatable {
         let value: String
@@ -74,10 +75,10 @@ struct RoundCell: Encodable, Sendable, Equatable {
         let choices: [Choice]
     }
 
-    /// Empty where nothing is.
+    /// The result's symbol; empty when the round has no result.
     let sign: String
     let isWaiting: Bool
-    /// Nil for whoever reads only.
+    /// The controls that change the result; nil when the user may only read.
     let change: Change?
 }
 

@@ -5,13 +5,13 @@ import Kernel
 import Postgres
 import Web
 
-/// A teacher's own portfolio: what those have achieved whom he prepared (PF-07), and what of it waits for him.
+/// A teacher's portfolio: the achievements of pupils he prepared (PF-07), and those awaiting his confirmation.
 struct TeacherPortfolioPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let name: String
         let detail: String
-        /// Nil where he teaches the pupil no more.
+        /// The URL of the achievement; nil when the teacher no longer teaches the pupil.
         let address: String?
     }
 
@@ -28,9 +28,9 @@ struct TeacherPortfolioPage: Page {
     let hasWaiting: Bool
     let rows: [Row]
     let isEmpty: Bool
-    /// `7 достижений`.
+    /// The number of confirmed achievements as text: `7 достижений`.
     let count: String
-    /// Links to the points of each school whose points the reader may set.
+    /// Links to the points settings of each school where the user may change them.
     let settings: [Settings]
 }
 
@@ -42,7 +42,7 @@ extension TeacherPortfolioPage {
         let powers: Powers
         /// The files of the achievements that wait for confirmation.
         let files: [UUID: [AttachedFile]]
-        /// The schools whose points the reader may set.
+        /// The schools whose points the user may set.
         let schools: [SchoolRecord]
     }
 
@@ -85,7 +85,7 @@ extension TeacherPortfolioPage {
         }
     }
 
-    /// `Белова Маша, 7 «Б»`.
+    /// Returns the pupil's name and class: `Белова Маша, 7 «Б»`.
     private static func name(_ child: ChildRecord) -> String {
         [child.listedName, child.className?.description].compactMap(\.self).joined(separator: ", ")
     }

@@ -11,7 +11,7 @@ enum AchievementResult: String, CaseIterable, Codable, Sendable {
     case part = "у"
 }
 
-/// A kind of achievement by which a school orders its portfolios, and what each of them counts (PF-04, PF-10, PF-13).
+/// A category of achievements in a school's portfolios, with its table of points (PF-04, PF-10, PF-13).
 struct AchievementSection: Sendable, Equatable, Identifiable {
     enum Kind: String, CaseIterable, Sendable {
         /// Olympiads, contests, research, sport: round after round, with places.
@@ -25,7 +25,7 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
 
     struct Round: Codable, Sendable, Equatable {
         var title: String
-        /// By the result's raw value.
+        /// The points for each result, keyed by the raw value of `AchievementResult`.
         var points: [String: Int]
 
         init(_ title: String, _ points: [AchievementResult: Int]) {
@@ -46,27 +46,27 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
     var place: Int
     var title: String
     let kind: Kind
-    /// Supplementary education outside the school: it stands in no teacher's portfolio (PF-07).
+    /// Whether the section is for education outside the school, which appears in no teacher's portfolio (PF-07).
     var isOutside = false
     /// The rounds, each with its own column and points.
     var rounds: [Round]
     /// Forms of participation.
     var forms: [String] = []
     var isOpen = true
-    /// The oldest first.
+    /// The points tables of earlier school years, oldest first.
     var earlier: [EarlierTable] = []
 
     /// How many rounds a section can have.
     static let maximumRounds = 5
 
-    /// The points of a result by the table of the school year in which it was achieved. A round that was added later counts by the
-    /// first table that has it.
+    /// Returns the points of a result by the table of the school year in which it was achieved.
+    /// A round that was added later counts by the first table that has it.
     func points(_ result: AchievementResult, in round: Int, on day: Day) -> Int {
         let tables = earlier.filter { $0.lastYear >= StudyPeriods.year(of: day) }.map(\.rounds) + [rounds]
         return tables.first { $0.indices.contains(round - 1) }?[round - 1].points[result.rawValue] ?? 0
     }
 
-    /// Leaves the old points to earlier school years, at the first change of the points in a year.
+    /// Archives the old points for earlier school years, if this is the first change of points in this year.
     mutating func keepForEarlierYears(_ old: [Round], today: Day) {
         let lastYear = StudyPeriods.year(of: today) - 1
         guard !old.isEmpty, old.map(\.points) != rounds.map(\.points), earlier.allSatisfy({ $0.lastYear < lastYear }) else { return }
@@ -86,7 +86,7 @@ extension AchievementSection: Record {
 }
 
 extension AchievementSection {
-    /// The sections of some schools, each school's in its order.
+    /// Returns the sections of the given schools in display order; a school that has stored none gets the defaults.
     static func of(_ schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [AchievementSection] {
         let stored = try transaction.records(
             """
@@ -125,7 +125,7 @@ extension AchievementSection {
 extension AchievementSection {
     /// The default sections of a school that has stored none. They keep their identifiers once it changes them.
     static func proposed(for school: UUID) -> [AchievementSection] {
-        /// A round further counts twice as much.
+        /// Returns rounds whose points double from each round to the next.
         func rounds(_ titles: [String], first: Int, second: Int, third: Int, part: Int) -> [Round] {
             titles.enumerated().map { index, title in
                 Round(title, [.first: first << index, .second: second << index, .third: third << index, .part: part << index])

@@ -3,7 +3,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The heads of a school change a section, or add one. New points count for this school year's achievements at once (PF-10, PF-13).
+/// Handles the form by which a school's heads change or add a section of the portfolio.
+/// New points apply to this school year's achievements at once (PF-10, PF-13).
 struct PointsForm {
     let database: Database
 
@@ -50,10 +51,10 @@ struct PointsForm {
             Routes.address("/journal/schools/{school}/portfolio-points", school, query: ["saved": 1], fragment: "section-\(id.text)"))
     }
 
-    /// - Parameter used: the last round in which somebody has a result: it must stay.
+    /// Returns the section as the form edits it; rounds up to `used` hold pupils' results and cannot be removed.
     private static func read(_ reader: FormReader, _ old: AchievementSection, used: Int) throws -> AchievementSection {
         var errors = FieldErrors()
-        /// A name that is too long keeps that error.
+        /// Records an error on a round's name, unless it already has one (for being too long).
         func refuse(round: Int, _ message: String) {
             let input = inputs.round.row(round)
             errors[input] = errors[input] ?? message

@@ -7,7 +7,7 @@ struct PointsInputs: Inputs {
     /// The longest name, in characters.
     private static let maximumNameLength = 60
 
-    /// Empty for a new one.
+    /// The section's identifier; empty for a new section.
     let section = Input.identifier("section").optional
     let title = Input.line("title", .tr("Name of the section"), maximumLength: maximumNameLength).ifEmpty(.tr("Write at least a word."))
     let kind = Input.choice("kind", .tr("What is counted"), of: AchievementSection.Kind.allCases) { kind in
@@ -33,11 +33,11 @@ struct PointsInputs: Inputs {
         "open", .tr("New achievements"), among: [("yes", true, .tr("can be added")), ("no", false, .tr("are not added any more"))]
     ).or(true)
 
-    /// What a place in a round counts: `points-2-1`.
+    /// Returns the field for the points of one result in one round, named like `points-2-1`.
     func points(_ round: Int, _ place: AchievementResult) -> Input<Int?> {
         points.row("\(round)-\(place == .part ? "part" : place.rawValue)")
     }
 
-    /// Whether a form is that of a new section. One whose section cannot be read is not.
+    /// Whether the form creates a new section: its `section` field is absent or empty, not merely invalid.
     func isNew(_ reader: FormReader) -> Bool { reader.sentText(of: section)?.isEmpty ?? true }
 }

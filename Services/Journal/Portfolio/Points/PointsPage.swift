@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the heads of a school say how its portfolios are ordered and what counts how much (PF-13).
+/// The page where a school's heads set the sections of its portfolios and their points (PF-13).
 struct PointsPage: Page {
     struct Round: Encodable, Sendable, Equatable {
         let legend: String
@@ -14,7 +14,7 @@ struct PointsPage: Page {
     /// A section's own form.
     struct SectionForm: Encodable, Sendable, Equatable {
         let id: String
-        /// Empty for a new one.
+        /// The section's identifier; empty for a new section.
         let section: String
         let heading: String
         let detail: String
@@ -55,7 +55,7 @@ extension PointsPage {
 }
 
 extension PointsPage.SectionForm {
-    /// - Parameter section: nil for the form of a new one.
+    /// Builds the form of an existing section, or of a new one when `section` is nil.
     init(_ section: AchievementSection?, _ form: FormRenderer) {
         let (inputs, visit) = (PointsForm.inputs, form.visit)
         let key = section?.id.text ?? "new"
@@ -89,7 +89,7 @@ extension PointsPage.SectionForm {
         openField = section.map { field(inputs.isOpen, $0.isOpen) }
     }
 
-    /// `Школьный 5–1, Муниципальный 10–2`.
+    /// Returns each round's range of points: `Школьный 5–1, Муниципальный 10–2`.
     private static func points(of section: AchievementSection) -> String {
         section.rounds.map { round in
             let values = section.kind.results.map { round.points[$0.rawValue] ?? 0 }

@@ -4,13 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The points of some pupils' confirmed achievements, each by its school's table of its year. Sums are computed, never stored.
+/// Computes pupils' points from their confirmed achievements, each by its school's table for its year.
+/// Sums are never stored.
 struct Rating: Sendable {
-    /// Of every school in which something was achieved, and of the one that was asked for.
+    /// The sections of the given school and of every school where these pupils have an achievement.
     let sections: [AchievementSection]
     let achievements: [UUID: [Achievement]]
 
-    /// In a smaller class an average would tell of one pupil what is his alone.
+    /// The smallest class whose average is shown; a smaller one would reveal a single pupil's points.
     static let fewestForAverage = 5
 
     init(of people: [UUID], school: UUID, in transaction: borrowing Transaction) throws {
@@ -25,17 +26,17 @@ struct Rating: Sendable {
         (achievements[person] ?? []).reduce(0) { sum, one in sum + (section(of: one).map { one.points(in: $0) } ?? 0) }
     }
 
-    /// The mean of these pupils in tenths; nil where they are too few to be hidden in it.
+    /// Returns the pupils' mean points in tenths; nil when they are too few to hide a single pupil's points.
     func average(of pupils: [UUID]) -> Int? {
         guard pupils.count >= Self.fewestForAverage else { return nil }
         return Self.tenths(pupils.reduce(0) { $0 + points(of: $1) }, by: pupils.count)
     }
 
-    /// Rounded half up.
+    /// Returns `points / count` in tenths, rounded half up; zero when `count` is zero.
     static func tenths(_ points: Int, by count: Int) -> Int { count == 0 ? 0 : (points * 20 + count) / (2 * count) }
 }
 
 extension Visit {
-    /// `12 баллов`.
+    /// Returns a localized number of points: `12 баллов`.
     func points(_ count: Int) -> String { trn(count, "%d point", "%d points") }
 }
