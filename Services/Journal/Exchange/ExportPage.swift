@@ -4,9 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// The school's data to take away: Journal's two ZIPs, and the way to what the other services keep.
+/// The page for exporting a school's data: Journal's two ZIP files, and links to the other services' exports.
 struct ExportPage: Page {
-    /// For the partial `lists/loading`.
+    /// The progress of a running export, as the partial template `lists/loading` shows it.
     struct Progress: Encodable, Sendable {
         let words: String
         let rows = 100
@@ -38,7 +38,7 @@ struct ExportPage: Page {
     let title: String
     let section = "export"
     let school: String
-    /// The reader's other schools.
+    /// Links to the export pages of the user's other schools.
     let otherSchools: [Link]
     let action: String
     let year: Field
@@ -47,10 +47,10 @@ struct ExportPage: Page {
     let liveAddress: String
     let hasFailed: Bool
     let ready: Ready?
-    /// What the other services give.
+    /// Links to the exports of the other services.
     let parts: [Link]
 
-    /// The years that have terms and have begun, and today's; the latest first.
+    /// Returns the exportable school years, latest first: the current one, and past ones with terms or results.
     static func years(of school: UUID, today: Day, in tx: borrowing Transaction) throws -> [Int] {
         let current = StudyPeriods.year(of: today)
         let withTerms = try SchoolCalendar.of(school: school, in: tx).terms.map { StudyPeriods.year(of: $0.starts) }

@@ -6,19 +6,20 @@ import Service
 import Synchronization
 import Tables
 
-/// Makes the exports that heads have asked for, and deletes old ones. One whose process has died is begun anew.
+/// The scheduled job that builds requested exports and deletes expired ones.
+/// An export whose process has died is started again.
 struct ExportRound: RepeatedWork {
     static let name = "exports of schools"
-    /// Wakes the round of the process that took the request.
+    /// Wakes the job in the process that received the export request.
     static let asked = CommitSignal()
-    /// After so many beginnings the page says that it has failed.
+    /// How many times an export is started before the page reports it as failed.
     static let maximumAttempts = 5
 
     let database: Database
     let logger: Logger
     var pause: Duration { .seconds(15) }
 
-    /// How far an export is.
+    /// The completed percentage of an export, shared between tasks.
     private final class Progress: Sendable {
         let percent = Atomic<Int>(0)
     }
@@ -27,7 +28,7 @@ struct ExportRound: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: how many exports were made or deleted.
+    /// Deletes expired exports, builds the waiting ones, and returns how many were deleted or built.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let deleted = try await database.execute(
@@ -52,7 +53,7 @@ struct ExportRound: RepeatedWork {
     private static let isWaiting: SQL =
         "made_at is null and not has_failed and (seen_at is null or seen_at < now() - interval '30 seconds')"
 
-    /// Takes an export unless somebody works on it.
+    /// Claims a waiting export for this process; returns nil when another process is working on it.
     private func claim(_ id: UUID) async throws -> SchoolExport? {
         try await database.records(
             """

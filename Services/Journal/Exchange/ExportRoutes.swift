@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the head takes the school's data away (EX-3).
+/// The routes by which the head of a school requests and downloads an export of its data (EX-3).
 struct ExportRoutes: Sendable {
     struct Asking: Inputs {
         let year = Input.whole("year", .tr("School year"), in: 1900...2198).explained(.tr("Choose one."))
@@ -66,7 +66,7 @@ struct ExportRoutes: Sendable {
         return .zipFile(content, name: name)
     }
 
-    /// Says every second how far the export is; an empty event loads the page again.
+    /// Streams the export's progress once a second; a final empty event makes the page reload.
     private func progress(of school: UUID, for visit: Visit) -> AsyncStream<ServerEvent> {
         let (events, continuation) = AsyncStream.makeStream(of: ServerEvent.self)
         let watching = Task {

@@ -4,9 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The people and groups of one school in one school year, as an export names them. Nobody of another school is among them.
+/// The people and groups of one school in one school year, as exported. Nobody of another school is among them.
 struct ExportedYear {
-    /// Somebody's days somewhere; nil where there is no beginning or no end.
+    /// The days on which a person belonged to a class or group; a nil bound is open.
     struct Span {
         let person: UUID
         let from: Day?
@@ -25,7 +25,7 @@ struct ExportedYear {
         /// A pupil's last stay in a class in this year.
         var stay: ClassStay?
         var birthDate: Day?
-        /// A pupil's parents, the first one first.
+        /// A pupil's parents, the primary one first.
         var parents: [UUID] = []
         var children: [UUID] = []
         var posts: [(role: Role, classID: UUID?)] = []
@@ -33,9 +33,9 @@ struct ExportedYear {
         var leftOn: Day?
     }
 
-    /// Who learns one subject together: a class has one of these for each of its subjects.
+    /// The pupils who learn one subject together; a whole class has one such group for each subject.
     struct Group {
-        /// The class or the group.
+        /// The identifier of the class or study group.
         let place: UUID
         let kind: GroupKind
         let title: String
@@ -51,18 +51,18 @@ struct ExportedYear {
     let year: Int
     let today: Day
     let calendar: SchoolCalendar
-    /// The days whose lessons are the year's.
+    /// The range of days whose lessons belong to this school year.
     let days: ClosedRange<Day>
     /// From the first day of school to the end of June: the change of year moves pupils only afterwards.
     let schoolDays: ClosedRange<Day>
     private(set) var classNames: [UUID: ClassName] = [:]
-    /// All classes and groups that the school ever had.
+    /// The identifiers of all classes and groups that the school ever had.
     private(set) var places: [UUID] = []
-    /// Whoever was ever in one of its classes.
+    /// Every pupil who was ever in one of the school's classes.
     private(set) var ownPupils: Set<UUID> = []
     private(set) var people: [UUID: Person] = [:]
     private(set) var groups: [Group] = []
-    /// Who taught in this year and works at the school no more, with his last day as far as it is known.
+    /// The teachers who taught in this year and have left the school, each with the last day as far as it is known.
     private(set) var formerTeachers: [UUID: Day] = [:]
 
     var terms: [SchoolCalendar.Term] { calendar.terms.filter { StudyPeriods.year(of: $0.starts) == year } }

@@ -4,7 +4,8 @@ import Kernel
 import Lists
 import Tables
 
-/// A list of who learns and teaches in which group: one row for each person in each group. A ZIP of OneRoster becomes one.
+/// The import table of group memberships: one row for each pupil or teacher in each group.
+/// A OneRoster ZIP is converted to this table.
 enum GroupList {
     static let teacher = "teacher"
     static let pupil = "pupil"
@@ -38,7 +39,7 @@ enum GroupList {
         }
     }
 
-    /// The enrollments of a ZIP, each under the number of its row; behind them the groups that have nobody.
+    /// Converts a OneRoster ZIP to a table: its enrollments under their row numbers, then the groups without members.
     static func table(of zip: OneRoster) throws -> TableFile {
         var account = zip.account
         account.guess(Sentence("Rows are counted in enrollments.csv."))
@@ -77,7 +78,7 @@ enum GroupList {
 }
 
 extension ListDoor {
-    /// Where the deputy head or the curator brings groups with their pupils and teachers.
+    /// The import endpoint at which the deputy head or the curator uploads groups with their pupils and teachers.
     static let groups = ListDoor(
         "/journal/schools/{school}/group-lists", .manageGroups, from: [Home("groups", "Groups", "/journal/groups")],
         Words(

@@ -6,13 +6,13 @@ import Lists
 import Postgres
 import Tables
 
-/// Founds the groups of a list and adds its pupils and teachers (EX-3). What is so already stays, and nobody is taken out, except
-/// a pupil from his other subgroup of the same subject.
+/// Creates the groups of an imported table and adds their pupils and teachers (EX-3).
+/// Existing memberships stay, except that a pupil leaves his other subgroup of the same subject.
 struct ImportGroups {
     private let listed: ListedGroups
     private let school: UUID
 
-    /// A group of the list with the group here that it means.
+    /// An imported group paired with the school's group that it refers to.
     private struct Matched {
         let id: UUID
         let kind: GroupKind
@@ -68,7 +68,9 @@ struct ImportGroups {
             stored: (matched.filter { news.contains($0.id) } + matched.filter { !news.contains($0.id) }).map { shown($0.group) })
     }
 
-    /// By its identifier, in the school's own export or from an earlier list; else by what it is called.
+    /// Returns the existing group that an imported group refers to.
+    /// It is matched by identifier (from the school's own export or an earlier import), else by kind, subject, title
+    /// and classes.
     private func find(_ group: ListedGroups.Group, _ id: UUID, among known: [GroupRecord]) -> GroupRecord? {
         let parts = known.filter { $0.kind != .wholeClass && $0.kind != .supplementary }
         return parts.first { $0.id == id || $0.id == UUID(uuidString: group.code) }
@@ -78,7 +80,8 @@ struct ImportGroups {
             }
     }
 
-    /// The rows that put somebody into a group, the earliest first. A pupil is in one subgroup of a subject at a time (LS-3).
+    /// Returns the pupils' memberships to add, earliest first.
+    /// A row is refused if it puts a pupil into two subgroups of one subject at a time (LS-3).
     private func placements(_ matched: [Matched], _ listed: inout ListedGroups) -> [Placement] {
         let all = matched.filter { !$0.kind.takesWholeClasses }.flatMap { group in
             group.group.pupils.map { Placement(group: group, entry: $0) }
@@ -98,12 +101,12 @@ struct ImportGroups {
         }
     }
 
-    /// Of the places among which a pupil has one at a time.
+    /// Returns a key shared by memberships that exclude each other: a pupil's subgroups of a subject, or one group.
     private static func key(_ pupil: UUID, _ group: UUID, _ kind: GroupKind, _ subject: String) -> String {
         "\(pupil.text) \(kind == .subgroup ? subject : group.text)"
     }
 
-    /// - Returns: how many pupils were placed, and the groups that have changed.
+    /// Adds the pupils to their groups, and returns how many were added and which groups have changed.
     private func place(_ placements: [Placement], _ known: [GroupRecord], in tx: borrowing Transaction) throws -> (
         count: Int, groups: [UUID]
     ) {
@@ -135,7 +138,7 @@ struct ImportGroups {
         return (fresh.count, changed)
     }
 
-    /// - Returns: the group of each teacher who was appointed.
+    /// Appoints the imported teachers, and returns the group of each new appointment.
     private func appoint(_ matched: [Matched], in tx: borrowing Transaction) throws -> [UUID] {
         let before = Dictionary(grouping: try GroupPeople.teachers(of: matched.map(\.id), in: tx), by: \.groupID)
         var fresh: [GroupPeople.Teacher] = []

@@ -6,9 +6,9 @@ import Lists
 import Postgres
 import Tables
 
-/// The groups of a list, with the pupils and teachers of the school whom its rows mean.
+/// The groups of an imported table, with its rows matched to the school's pupils and teachers.
 struct ListedGroups {
-    /// Somebody's days in a group.
+    /// A row that puts one person into a group for a range of days.
     struct Entry {
         let line: Int
         let person: UUID
@@ -18,7 +18,7 @@ struct ListedGroups {
     }
 
     struct Group {
-        /// By which the list tells it from the others.
+        /// The key that identifies the group within the table: its code, or else its subject, title and classes.
         let code: String
         let subject: String
         let title: String
@@ -33,7 +33,7 @@ struct ListedGroups {
     private(set) var bad: [ListOutcome.BadRow] = []
     private(set) var account = CellAccount()
     let classes: [ClassRecord]
-    /// From which day the list holds: today, and in the summer the first day of school.
+    /// The day from which the import applies: today, or in the summer the first day of school.
     let day: Day
 
     private let pupils: [UUID: ChildRecord]
@@ -148,7 +148,7 @@ struct ListedGroups {
         return Entry(line: row.line, person: person.id, name: person.name?.listed ?? row["name"], from: from, until: until)
     }
 
-    /// What a group is and of which classes; where the list does not say it, its pupils do.
+    /// Returns a group's kind and classes, inferring from its pupils whatever the table does not state.
     private mutating func shape(said: GroupKind?, classes named: [UUID], _ members: Set<UUID>) -> (GroupKind, [UUID]) {
         let own = named.isEmpty ? Array(Set(members.compactMap { pupils[$0]?.classID })) : named
         if let said { return (said, said == .club || said == .course ? named : own) }

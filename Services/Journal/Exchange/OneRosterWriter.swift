@@ -5,18 +5,19 @@ import Kernel
 import Postgres
 import Tables
 
-/// Writes a school year as OneRoster 1.2 in bulk (EX-4 to EX-6): a subject is a course, a group a class, a work a line item, a mark a result.
+/// Writes a school year as OneRoster 1.2 bulk files (EX-4 to EX-6).
+/// A subject becomes a course, a group a class, a work a line item, and a mark a result.
 struct OneRosterWriter {
     private typealias Extra = OneRosterFile.Extra
 
     let year: ExportedYear
 
-    /// The files of a ZIP. One without rows is absent, as the standard asks.
+    /// Writes the CSV files of the ZIP. A file without rows is left out, as the standard requires.
     private struct Files {
         let zip: ZipWriter
         private(set) var written: Set<OneRosterFile> = []
 
-        /// - Parameter rows: by the names of columns; the others stay empty.
+        /// Appends rows, each keyed by column name, to a file; columns that a row omits stay empty.
         mutating func add(_ rows: [[String: String]], to file: OneRosterFile) throws {
             let columns = file.columns
             try add(cells: rows.map { row in columns.map { row[$0] ?? "" } }, to: file)
@@ -35,13 +36,15 @@ struct OneRosterWriter {
     private var schoolID: String { year.school.id.text }
     private var yearID: String { id("year") }
 
-    /// The same thing has the same identifier in every export.
+    /// Returns an identifier derived from the school, the year and the name, so it is the same in every export.
     private func id(_ name: String) -> String { UUID.derived(from: year.school.id, "oneroster \(year.year) \(name)").text }
 
     private func id(of term: SchoolCalendar.Term) -> String { id("term \(term.starts) \(term.grades) \(term.name)") }
 
-    /// - Parameter progress: told the share that is done, up to 1.
-    /// - Returns: how many marks there were.
+    /// Writes the year's OneRoster files into the ZIP.
+    ///
+    /// - Parameter progress: called with the completed fraction, up to 1.
+    /// - Returns: the number of marks written.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws -> Int {
         var files = Files(zip: zip)
         let people = year.people.values.sorted { ($0.name.full, $0.id) < ($1.name.full, $1.id) }
@@ -123,7 +126,8 @@ struct OneRosterWriter {
 
     // MARK: People
 
-    /// A login is half of a way in, so the required `username` is the identifier.
+    /// Returns a person's row of `users.csv`.
+    /// The required `username` is the person's identifier, because a real login is half of the credentials.
     private func user(_ person: ExportedYear.Person) -> [String: String] {
         let schoolClass = person.stay.flatMap { year.classNames[$0.classID] }
         let isHere = person.leftOn == nil || !person.posts.isEmpty || !person.children.isEmpty
@@ -170,7 +174,8 @@ struct OneRosterWriter {
 
     // MARK: Marks
 
-    /// Only the marks of one gradebook are in memory at a time.
+    /// Writes one group's works and marks, and returns the number of marks.
+    /// Only one gradebook's marks are in memory at a time.
     private func writeMarks(
         of group: ExportedYear.Group, _ pupils: Set<String>, to files: inout Files, noting categories: inout Set<String>,
         in tx: borrowing Transaction

@@ -5,19 +5,20 @@ import Kernel
 import Postgres
 import Tables
 
-/// Writes what OneRoster has no file for (EX-6), as CSV for people: the archive's tables, then lessons, timetable and calendar.
+/// Writes the data that OneRoster has no file for as human-readable CSV (EX-6).
+/// The archive's tables come first, then lessons, timetable and calendar.
 struct OwnTables {
     private struct OwnTable {
         let name: String
         let about: String
         let columns: [String]
-        /// Gives each row as one array of texts.
+        /// The query that returns each row as one array of strings.
         let rows: SQL
     }
 
     let year: ExportedYear
 
-    /// - Parameter progress: told the share that is done, up to 1.
+    /// Writes the tables and a README into the ZIP, calling `progress` with the completed fraction, up to 1.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws {
         let archived = withMarks ? YearTable.allCases : [.absences]
         let own = [lessons, homework, timetable, clubHours, bells, calendar]

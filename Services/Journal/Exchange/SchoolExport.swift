@@ -4,7 +4,7 @@ import Postgres
 
 /// The latest export of a school (EX-3). A new one takes its place.
 struct SchoolExport: Sendable {
-    /// The two ZIPs. OneRoster allows no other file in its own (EX-6).
+    /// The two ZIP files of an export. They are separate because a OneRoster ZIP may hold no other files (EX-6).
     enum File: String, CaseIterable, Sendable {
         case oneRoster = "oneroster"
         case tables
@@ -14,11 +14,11 @@ struct SchoolExport: Sendable {
         let people: Int
         let groups: Int
         let marks: Int
-        /// By the name of a ``File``.
+        /// The size of each ZIP, keyed by the raw value of its ``File``.
         var bytes: [String: Int] = [:]
     }
 
-    /// How long it is kept: it names every child.
+    /// How long an export is stored; the time is short because the export names every child.
     static let life: TimeInterval = 3 * 86_400
     private static let pieceBytes = 2 << 20
 
@@ -34,7 +34,7 @@ struct SchoolExport: Sendable {
 
     var isUnderWay: Bool { madeAt == nil && !hasFailed }
 
-    /// `oneroster-2026-2027`, without its ending.
+    /// Returns the file name without its extension: `oneroster-2026-2027`.
     func name(of file: File) -> String { "\(file.rawValue)-\(year)-\(year + 1)" }
 
     static let columns: SQL = "id, school_id, year, with_marks, attempts, percent, has_failed, made_at, summary"
@@ -45,7 +45,7 @@ struct SchoolExport: Sendable {
             as: SchoolExport.self)
     }
 
-    /// Asks for a new export, unless the same is being made.
+    /// Requests a new export in place of the school's last one, unless an identical export is under way.
     static func ask(_ school: UUID, year: Int, withMarks: Bool, by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

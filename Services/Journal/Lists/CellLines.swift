@@ -5,19 +5,19 @@ import Messaging
 import Postgres
 import Tables
 
-/// Lines about marks and absences on their way into their lessons.
+/// Collects imported lines of marks and absences by lesson, and writes them to the gradebook.
 struct CellLines {
     private let held: HeldLessons
     private let time: ListedTime
-    /// What was marked in lessons that are written down, by place.
+    /// The graded works of the stored lessons, by lesson and by position within the lesson.
     private let works: [UUID: [Int: LessonWork]]
     private var lessons: [LessonKey: WriteLessons.Lesson] = [:]
-    /// A class's lessons of a day, as often as they are asked for.
+    /// A cache of each class's lessons on a day.
     private var days: [LessonKey: [SchoolTimetable.Slot]] = [:]
     private let groups: OwnGroups
     private let rules: AssessmentRules
     private let names: TeacherNames
-    /// What later lines have replaced.
+    /// The record of values that a later line has replaced, for the import's report.
     private(set) var account = CellAccount()
 
     init(_ held: HeldLessons, _ time: ListedTime, _ lines: [(line: PupilLine, day: Day)], in transaction: borrowing Transaction) throws {
@@ -33,7 +33,8 @@ struct CellLines {
         groups = try OwnGroups.of(Array(Set(lines.map(\.line.pupil.id))), in: transaction)
     }
 
-    /// The lesson of the given number; without one the first of the subject; for an absence without either the whole day.
+    /// Returns the lessons that a line refers to.
+    /// That is the lesson with the line's number, else the first of its subject, else, for an absence, the whole day.
     private mutating func slots(_ line: PupilLine, on day: Day) throws(PupilLine.Refused) -> [SchoolTimetable.Slot] {
         let place = LessonKey(classID: line.pupil.schoolClass, day: day, number: 0)
         let ofClass = days[place] ?? held.slots(of: place.classID, on: day)
@@ -60,7 +61,7 @@ struct CellLines {
         return all
     }
 
-    /// Takes a line as a whole or not at all.
+    /// Adds a line's mark or attendance to its lessons; a refused line changes nothing.
     mutating func add(_ line: PupilLine, on day: Day) throws(PupilLine.Refused) {
         let pupil = line.pupil
         var changed: [LessonKey: WriteLessons.Lesson] = [:]
@@ -109,7 +110,8 @@ struct CellLines {
         lesson.works[place] = work
     }
 
-    /// Which work of a lesson a line means: that of its name; without a name the first, which takes the first name that comes (MK-1).
+    /// Returns the position, within the lesson, of the work that a line names (MK-1).
+    /// A line without a name means the first work, and an unnamed first work takes the first name that is imported.
     private func place(of name: String?, for pupil: UUID, in lesson: WriteLessons.Lesson) throws(PupilLine.Refused) -> Int {
         guard let name else { return LessonWork.first }
         var names = (works[lesson.id] ?? [:]).compactMapValues(\.title)

@@ -6,17 +6,18 @@ import Messaging
 import Postgres
 import Tables
 
-/// Topics and homework of lessons: `class,date,number,subject,topic,homework,due`, and `group` where a class is divided.
+/// Imports the topics and homework of lessons.
 ///
-/// An empty cell contradicts nothing that is written. An earlier lesson was held as the list says, whatever the timetable has there
-/// today; one of today or later must stand in it.
+/// The columns are `class,date,number,subject,topic,homework,due`, and `group` where a class is divided. An empty cell
+/// leaves the stored value. A past lesson is accepted as listed, whatever today's timetable has; a lesson of today or
+/// later must be in the timetable.
 struct ImportLessons {
     let table: NamedRows
 
-    /// What the gradebook's page takes, in characters.
+    /// The maximum length of a topic or homework, in characters, as on the gradebook's page.
     private static let longest = 500
 
-    /// Why a line is not taken.
+    /// The reason why a line is refused.
     private struct Refused: Error {
         let reason: String
         init(_ reason: String) { self.reason = reason }
@@ -92,7 +93,7 @@ struct ImportLessons {
         return Line(row: row, schoolClass: schoolClass, day: day)
     }
 
-    /// Which lesson a line means: that of its number; without one the next of its subject on that day.
+    /// Returns the lesson that a line refers to: by its number, or else the day's next unused lesson of its subject.
     private static func slot(
         _ line: Line, _ held: HeldLessons, _ time: ListedTime, taken: Set<LessonKey>
     ) throws(Refused) -> SchoolTimetable.Slot {

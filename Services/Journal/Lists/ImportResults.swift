@@ -6,11 +6,11 @@ import Postgres
 import Service
 import Tables
 
-/// Pupils' final marks of earlier periods and years: `pupil_number,year,grade,part,subject,value,date`.
+/// Imports pupils' final marks of earlier periods and years: `pupil_number,year,grade,part,subject,value,date`.
 struct ImportResults {
     let table: NamedRows
 
-    /// What lines have in common that are written at once.
+    /// The key of a batch of lines that are written together.
     private struct Group: Hashable {
         let year: Int
         let grade: Int
@@ -77,7 +77,7 @@ struct ImportResults {
         return report
     }
 
-    /// Of a year whose terms nobody has named.
+    /// Returns the default title of a period or final result, for a year whose terms have no names.
     private static func title(_ part: ResultPart) -> String {
         if case .period(let number) = part { return "\(number) период" }
         return part == .year ? "год" : part == .exam ? "экзамен" : "итоговая оценка"

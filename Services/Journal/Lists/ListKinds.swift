@@ -1,6 +1,6 @@
 import Tables
 
-/// What the columns of the journal's lists are called, by us and by schools.
+/// The columns of Journal's import tables, each with its key and the headings that schools use for it.
 enum ListKind {
     private typealias Column = TableKind.Column
 
@@ -66,12 +66,13 @@ enum ListKind {
             pupil, day, number, subject, Column("value", "оценка", "отметка", value: .line), Column("weight", "вес", value: .decimal),
             Column("work", "работа", "вид работы"), Column("comment", "комментарий"),
         ])
-    /// Who is to read a teacher's words: never guessed, for what is meant for the parents must not reach the pupil.
+    /// The column that says who may read a teacher's note.
+    /// It is never guessed, because a note meant for the parents must not reach the pupil.
     private static let readers = CellValue.word([
         ("parents", ["родителям", "родители", "толькородителям"]),
         ("both", ["всем", "обоим", "родителямиученику", "родителямиребёнку", "ученикуиродителям"]),
     ])
-    /// «2 четверть», «1-е полугодие», «год».
+    /// The accepted spellings of a part of the year, such as «2 четверть», «1-е полугодие», «год».
     private static let parts: CellValue = {
         let numbers = (1...6).map { number -> (word: String, written: [String]) in
             let periods = ["четверть", "ячетверть", "триместр", "йтриместр", "полугодие", "еполугодие", "период", "йпериод"]

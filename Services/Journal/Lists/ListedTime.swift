@@ -5,10 +5,10 @@ import Kernel
 import Messaging
 import Postgres
 
-/// When what a list brings was, and whether it is news.
+/// Decides the timestamp of imported records, and whether they are published as history or as news.
 ///
-/// Whatever belongs to a day before the school's today is history: it bears the time of its lesson and is said as history, so that it
-/// stands in the diary and the feed where it happened, and in no alert and no daily letter. Today's and later things are news of this moment.
+/// A record of a day before the school's today is history: it gets the time of its lesson, so it appears in the diary
+/// and the feed on that day and causes no alert or digest. Records of today or later are news, stamped with `now`.
 struct ListedTime: Sendable {
     let now: Date
     private let today: Day
@@ -24,13 +24,13 @@ struct ListedTime: Sendable {
 
     func isHistory(_ day: Day) -> Bool { day < today }
 
-    /// The end of the lesson on an earlier day, when its marks are given; noon where no bell rings for it.
+    /// Returns a record's timestamp: on a past day the lesson's end (noon if it has no bell), otherwise `now`.
     func of(_ number: Int?, on day: Day) -> Date {
         guard isHistory(day) else { return now }
         return zone.date(day, number.flatMap { bells[$0]?.ends } ?? TimeOfDay(hour: 12, minute: 0) ?? .midnight)
     }
 
-    /// Says what belongs to these days, each as what it is.
+    /// Publishes the events of past days as history, and the others as ordinary events.
     func publish<E: Event>(_ events: [(day: Day, event: E)], by outbox: Outbox, in transaction: borrowing Transaction) throws {
         try outbox.publish(history: events.filter { isHistory($0.day) }.map(\.event), in: transaction)
         try outbox.publish(events.filter { !isHistory($0.day) }.map(\.event), in: transaction)

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Lines with teachers' words about pupils on their way: remarks for the parents alone (JR-15), comments for both (JR-16).
+/// Collects and writes imported teachers' notes: remarks for parents only (JR-15), comments for both (JR-16).
 struct RemarkLines {
     private struct Words {
         let id: UUID
@@ -21,7 +21,7 @@ struct RemarkLines {
     private let held: HeldLessons
     private let time: ListedTime
     private let names: TeacherNames
-    /// Those of the staff who are named, by their numbers.
+    /// The staff members whom the lines name, keyed by staff number.
     private let staff: [String: PersonRecord]
     private var remarks: [UUID: Words] = [:]
     private var comments: [UUID: Words] = [:]
@@ -76,7 +76,7 @@ struct RemarkLines {
         try time.publish(comments, by: outbox, in: transaction)
     }
 
-    /// - Returns: those that were not there.
+    /// Inserts the notes into the table, and returns the ones that were not stored before.
     private func insert(
         _ words: [UUID: Words], into table: String, _ school: UUID, in transaction: borrowing Transaction
     ) throws -> [Words] {

@@ -8,20 +8,20 @@ import Postgres
 ///
 /// Only what differs from the stored lesson is changed and published, as when a teacher saves a lesson.
 struct WriteLessons {
-    /// What is to stand in a lesson; what is nil or not named stays as it is.
+    /// The values to write to a lesson; whatever is nil or omitted stays as stored.
     struct Lesson: Sendable {
         let key: LessonKey
         /// The key's lesson identifier, computed once because a list needs it many times.
         let id: UUID
         let subject: String
-        /// Nobody where a list tells of a lesson that the timetable does not have.
+        /// The lesson's teacher; nil for an imported lesson that is not in the timetable.
         let teacher: UUID?
         let teacherName: String
         var topic: String?
         var homework: String?
-        /// The day for which the homework is.
+        /// The day on which the homework is due.
         var due: Day?
-        /// What the marks are for, by place.
+        /// The graded works with their marks, by position within the lesson.
         var works: [Int: Work] = [:]
         var attendances: [UUID: Attendance] = [:]
 
@@ -62,7 +62,7 @@ struct WriteLessons {
     let lessons: [Lesson]
     let time: ListedTime
 
-    /// How many lessons share their statements.
+    /// How many lessons are written by one batch of SQL statements.
     private static let batchSize = 2000
 
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws {
@@ -142,7 +142,7 @@ struct WriteLessons {
         return saved
     }
 
-    /// What lessons have beside their first work.
+    /// Stores the new or changed works of the lessons, other than each lesson's first work.
     private func saveFurther(
         _ after: [UUID: [Int: LessonWork]], _ before: [UUID: [Int: LessonWork]], in transaction: borrowing Transaction
     ) throws {

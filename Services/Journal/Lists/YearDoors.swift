@@ -6,7 +6,7 @@ import Postgres
 import Tables
 import Web
 
-/// Where the deputy head brings terms, bells and days unlike others as lists.
+/// The import endpoints at which the deputy head uploads terms, bells and exceptional days.
 extension ListDoor {
     static let ofYear = [terms, bells, unusualDays]
 
@@ -38,7 +38,7 @@ extension ListDoor {
         kind: ListKind.calendar, example: [("Дата", "04.11.2026"), ("Учимся как", "выходной"), ("Название", "День народного единства")]
     ) { try ImportCalendar(table: $0, since: $1).run(school: $2, in: $3) }
 
-    /// - Parameter run: imports a list that speaks of the year that begins on the given day.
+    /// Builds an endpoint whose `run` imports a table for the school year that begins on the day passed to it.
     private static func year(
         _ name: String, _ words: Words, kind: TableKind, example: [(title: String, value: String)],
         _ run: @escaping @Sendable (NamedRows, Day, UUID, borrowing Transaction) throws -> ImportReport
