@@ -4,7 +4,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Where teachers make tests and read what came of them, and where pupils take them.
+/// The routes by which teachers make tests and read their results, and pupils take them.
 enum QuizRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         addQuestions(to: &book, database)

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// From when until when a test is open, and whether right answers are shown afterwards: the fields of a form, and what was typed there.
+/// The validated form of a test's assignment: when it opens and closes, and whether right answers are shown.
 struct AssignForm: Sendable {
     let opens: Date
     let closes: Date
@@ -34,7 +34,7 @@ struct AssignForm: Sendable {
         guard opens < closes else { throw FieldErrors(inputs.until, visit.tr("The end comes after the beginning.")) }
     }
 
-    /// - Parameter assigned: what holds now; nil for a test that is yet to be given: it begins at once and ends in a week.
+    /// Returns the fields, filled from `assigned`; a new assignment (nil) opens now and closes in a week.
     static func fields(_ form: FormRenderer, _ assigned: AssignedQuiz?) -> [Field] {
         let (visit, zone) = (form.visit, form.visit.zone)
         let opens = assigned?.opens ?? visit.now

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Whom a test is given, from when until when (TS-02): first the group is chosen, then the days, and some of its pupils where it is not for all.
+/// The page for assigning a test (TS-02): the teacher chooses a group, then the dates and, optionally, pupils.
 struct AssignPage: Page {
     struct Group: Encodable, Sendable, Equatable {
         let title: String
@@ -24,7 +24,7 @@ struct AssignPage: Page {
     let section = "gradebook"
     let quiz: String
     let address: String
-    /// To choose from; none once one is chosen.
+    /// The groups to choose from; empty once one is chosen.
     let groups: [Group]
     let hasGroups: Bool
     let isChosen: Bool
@@ -37,7 +37,7 @@ struct AssignPage: Page {
 }
 
 extension AssignPage {
-    /// A group that the reader teaches the subject; nil for any other.
+    /// Returns the group if the user teaches it the given subject; otherwise nil.
     static func group(_ id: UUID?, _ subject: String?, _ visit: Visit, in tx: borrowing Transaction) throws -> TaughtGroup? {
         guard let id else { return nil }
         return try TaughtGroup.of(visit.viewer, on: visit.today, in: tx).first { $0.id == id && $0.subject == subject }

@@ -6,11 +6,11 @@ import Web
 
 /// A teacher gives a test to a group or to some of its pupils, changes its days, and takes back what nobody has begun.
 struct AssignQuiz {
-    /// Whom it is given.
+    /// The fields that say to whom the test is assigned.
     struct Fields: Inputs {
         let group = Input.identifier("group")
         let subject = Input.storedName("subject")
-        /// None for the whole group.
+        /// The chosen pupils; empty means the whole group.
         let pupils = Input.identifier("pupil").many
     }
 

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A test that was given to a group or to some of its pupils, from when until when (TS-02).
+/// A test assigned to a group or to some of its pupils, with the times at which it opens and closes (TS-02).
 struct AssignedQuiz: Sendable, Equatable {
     let id: UUID
     let quiz: Quiz
@@ -21,7 +21,7 @@ struct AssignedQuiz: Sendable, Equatable {
     /// When the last assignment of the same test closes, in any group. Right answers stay hidden until then.
     let isWrittenBy: Date
     let teacher: UUID
-    /// Where its marks stand in the gradebook, once they do.
+    /// The gradebook lesson that holds the test's marks; nil until marks are given.
     let lessonID: UUID?
     let workPlace: Int?
 
@@ -88,8 +88,10 @@ struct AssignedQuiz: Sendable, Equatable {
         try found("id = \(id)", in: transaction).first
     }
 
-    /// What was given to a pupil and has begun: to him alone, or to a group of his since it has its present pupils; and what he has
-    /// written elsewhere, once it is over.
+    /// Returns the pupil's assigned tests that have opened.
+    ///
+    /// These are tests assigned to him personally, tests of his groups (for a group tied to classes, only those opened
+    /// since the last change of year), and closed tests that he attempted elsewhere.
     static func of(_ pupil: UUID, on day: Day, at now: Date, in transaction: borrowing Transaction) throws -> [AssignedQuiz] {
         let groups = try Directory.groups(of: pupil, on: day, in: transaction).map(\.id)
         return try found(
@@ -102,7 +104,7 @@ struct AssignedQuiz: Sendable, Equatable {
             """, in: transaction)
     }
 
-    /// Whom it is for, by surname: also whoever took it and learns elsewhere by now.
+    /// Returns the pupils to whom the test is assigned, by surname, including any who took it and have since moved.
     func pupils(on day: Day, in transaction: borrowing Transaction) throws -> [ChildRecord] {
         let chosen = try transaction.rows(
             """
@@ -116,7 +118,7 @@ struct AssignedQuiz: Sendable, Equatable {
         return (members + others).sorted { ($0.listedName, $0.id.text) < ($1.listedName, $1.id.text) }
     }
 
-    /// `7Б, Биология` for each of them, in their order.
+    /// Returns a title such as `7Б, Биология` for each assignment, in the same order.
     static func titles(_ all: [AssignedQuiz], in transaction: borrowing Transaction) throws -> [String] {
         let groups = try Directory.groups(all.map(\.groupID), in: transaction)
         let homes = try Directory.classes(groups.values.compactMap(\.classIDs.first), in: transaction)
@@ -143,12 +145,12 @@ struct AssignedQuiz: Sendable, Equatable {
         return assigned
     }
 
-    /// What a pupil reads in place of right answers that he will see later; nil for none.
+    /// Returns the note that right answers will be shown later; nil if they are shown already or never will be.
     func answersToCome(_ visit: Visit) -> String? {
         showsAnswers && !revealsAnswers(at: visit.now) ? visit.tr("Right answers are here when everybody has written the test.") : nil
     }
 
-    /// `до 25 декабря, 18:00`; `сегодня до 18:00`.
+    /// Returns the deadline as text: `до 25 декабря, 18:00` or `сегодня до 18:00`.
     func until(_ visit: Visit) -> String { Self.until(closes, visit) }
 
     static func until(_ end: Date, _ visit: Visit) -> String {

@@ -4,8 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// An attempt of a pupil: the questions while he writes, afterwards that it is with the teacher, and after the end the right answers where the
-/// teacher shows them. Nothing here says before what is right: neither an id, nor an order, nor the JSON.
+/// A pupil's page of one attempt at a test.
+///
+/// It shows the questions while he writes, then a note that the teacher has the result, and finally the right answers
+/// if the teacher allows. Until then no id, order or JSON field reveals a right answer.
 struct AttemptPage: Page {
     struct Option: Encodable, Sendable, Equatable {
         let id: String
@@ -25,7 +27,7 @@ struct AttemptPage: Page {
         let id: String
         let number: Int
         let text: String
-        /// `2 балла`; nil for one.
+        /// The question's points as text (`2 балла`); nil when it is worth one point.
         let worth: String?
         let name: String
         let options: [Option]
@@ -34,14 +36,14 @@ struct AttemptPage: Page {
         let isLong: Bool
         let isShort: Bool
         let maximumLength: Int
-        /// What was typed.
+        /// The answer that the pupil has typed.
         let words: String
-        /// Afterwards: what he answered, what is right, what he got.
+        /// The pupil's answer as text; like `right` and `points`, it is set only once right answers are shown.
         let answer: String?
         let right: String?
         let points: String?
         let pairs: [Pair]
-        /// All matches, where one is too long for a telephone's closed list.
+        /// All matches written out, when one is too long for a phone's drop-down list; otherwise empty.
         let longMatches: [String]
         let pictures: [QuestionPicture]
     }
@@ -52,21 +54,21 @@ struct AttemptPage: Page {
     let subject: String
     let address: String
     let isOpen: Bool
-    /// `сегодня до 10:45`; `до 25 декабря, 18:00`.
+    /// The attempt's deadline as text: `сегодня до 10:45` or `до 25 декабря, 18:00`.
     let until: String
-    /// How many seconds are left; nil where the test has no clock of its own.
+    /// How many seconds are left; nil when the test has no time limit or the attempt is over.
     let left: Int?
     let questions: [Question]
     let hasReview: Bool
-    /// What is said once it is over.
+    /// The message shown once the attempt is over.
     let said: String?
     let mark: MarkCell?
-    /// What was left out, when he wants to hand in.
+    /// The warning that lists the unanswered questions when the pupil tries to hand in.
     let unsure: String?
 }
 
 extension AttemptPage {
-    /// He wanted to hand in with questions left out.
+    /// The query flag that the pupil tried to hand in with questions unanswered.
     static let missing = Input.tick("missing", value: "1")
 
     private struct Reading {

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The points that a teacher gives for answers, and one more attempt for whoever needs it.
+/// Handles the forms by which a teacher gives points for answers and allows a pupil an extra attempt.
 struct CheckAnswers {
     static let person = Input.identifier("person")
     static let reason = Input.line("reason", .tr("Why one more attempt"), maximumLength: 300)
@@ -12,7 +12,7 @@ struct CheckAnswers {
 
     let database: Database
 
-    /// The points of an answer; its row is the attempt and the question.
+    /// Returns the field for an answer's points; `{row}` in its name stands for the attempt and the question.
     static func points(upTo maximum: Int = QuizQuestion.maximumPoints) -> Input<Int?> {
         Input.whole("points-{row}", in: 0...maximum).optional
     }
@@ -21,7 +21,8 @@ struct CheckAnswers {
         points(upTo: question.points).row("\(attempt.text)-\(question.id.text)")
     }
 
-    /// The automatic points where they are no whole number. The teacher types whole ones, so an empty field stands for these.
+    /// Returns an answer's automatic points if they are fractional, else nil.
+    /// The teacher types whole numbers only, so an empty field stands for these points.
     static func part(of question: QuizQuestion, for answer: QuizAnswer?) -> QuizPoints? {
         question.automaticPoints(for: answer).flatMap { $0.whole == nil ? $0 : nil }
     }
@@ -59,7 +60,7 @@ struct CheckAnswers {
         return .seeOther(Routes.address("/journal/quiz-results/{assigned}", assignedID, query: ["saved": 1]))
     }
 
-    /// BY-18: whoever lost his connection or was ill tries again, and why is remembered.
+    /// Allows an extra attempt to a pupil who lost the connection or was ill, and stores the reason (BY-18).
     func allowMore(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let (reason, person) = (try reader.read(Self.reason), reader[Self.person])

@@ -5,13 +5,13 @@ import Kernel
 import Postgres
 import Web
 
-/// Answers that a teacher reads: those that wait for him, or everything that one pupil wrote. The points are his to change.
+/// The page where a teacher scores answers: all that await scoring, or all answers of one pupil.
 struct CheckAnswersPage: Page {
     struct Row: FoldedRow, Equatable {
         let pupil: String
         let question: String
         let answer: String
-        /// What the system takes for right; nil where only the teacher can tell.
+        /// The right answer as text; nil for an essay, which only the teacher can judge.
         let right: String?
         let points: Field
         let pictures: [QuestionPicture]
@@ -26,14 +26,14 @@ struct CheckAnswersPage: Page {
     let pupil: String?
     let rows: [Row]
     let isEmpty: Bool
-    /// Where one more attempt is given; only beside one pupil's answers.
+    /// The URL of the form that allows an extra attempt; nil unless the page shows one pupil's answers.
     let extra: String?
     let person: String
     let reason: Field
 }
 
 extension CheckAnswersPage {
-    /// Whose answers are read; without it, all that wait.
+    /// The query parameter that selects a pupil; without it the page shows all unscored answers.
     static let pupil = Input.identifier("pupil")
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {

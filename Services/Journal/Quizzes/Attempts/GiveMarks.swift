@@ -6,16 +6,17 @@ import Messaging
 import Postgres
 import Web
 
-/// A teacher gives the marks for a test, and puts them into the gradebook as a work of any kind: once, however often he presses (TS-04, TS-05).
+/// Saves a teacher's marks for a test and copies them into the gradebook as a work (TS-04, TS-05).
+/// A repeated request writes them once.
 struct GiveMarks {
     struct Fields: Inputs {
-        /// By pupil; an empty one is no mark.
+        /// One pupil's mark, with the pupil's identifier as `{row}`; empty means no mark.
         let mark = Input.line("mark-{row}", maximumLength: 20).or("")
         let toGradebook = Input<Bool>.choice("to", among: [("gradebook", true, nil)]).or(false)
         let lesson = Input.dayAndNumber("lesson", .tr("In which lesson it was written"))
-        /// What the work is in the gradebook, which also gives its weight. A form without the field means a control work.
+        /// The kind of work in the gradebook, which sets its weight; a control work (major test) by default.
         let kind = Input<WorkKind>.choice("kind", .tr("Kind of work"), among: WorkKind.allCases.map { ("\($0)", $0, nil) }).or(.control)
-        /// Marks can be saved without it, as long as they stay out of the gradebook.
+        /// The reason for correcting a locked lesson; not needed while the marks stay out of the gradebook.
         let reason = LessonLock.correction.optional
     }
 
@@ -95,7 +96,7 @@ struct GiveMarks {
         return try AssignedQuiz.named(visit, in: transaction)
     }
 
-    /// The marks as they stand in the form. An empty field is no mark.
+    /// Validates and stores the marks of the form; an empty field removes the pupil's mark.
     private static func save(
         _ reader: FormReader, _ assigned: AssignedQuiz, _ pupils: [ChildRecord], _ visit: Visit, in transaction: borrowing Transaction
     ) throws {
@@ -131,7 +132,7 @@ struct GiveMarks {
             """)
     }
 
-    /// Where the marks stand already, or the lesson that was chosen.
+    /// Returns the lesson that already holds the test's marks, or else the one chosen in the form.
     private static func lesson(
         _ reader: FormReader, _ assigned: AssignedQuiz, _ places: LessonForMarks, _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> LessonKey {

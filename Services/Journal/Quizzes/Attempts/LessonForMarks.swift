@@ -5,19 +5,19 @@ import Kernel
 import Postgres
 import Web
 
-/// The lessons in which a test may have been written: its marks go into one of them (TS-05).
+/// The lessons in which a test may have been taken; the teacher puts its marks into one of them (TS-05).
 struct LessonForMarks: Sendable {
     let group: GroupRecord
-    /// The class in whose journal the lessons stand.
+    /// The class whose gradebook has the lessons.
     let home: ClassRecord
     let calendar: SchoolCalendar
-    /// The newest first.
+    /// The lessons to choose from, newest first.
     let lessons: [LessonKey]
 
-    /// How long before the test began, in days, and how many are offered.
+    /// How many days before the test's opening the search goes back, and at how many lessons it stops.
     private static let (daysBefore, maximumLessons) = (14, 12)
 
-    /// Nil for whoever has no place in a class's journal.
+    /// Finds the lessons; nil for a group without a class's gradebook, such as a club.
     init?(_ assigned: AssignedQuiz, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let group = try Directory.group(assigned.groupID, in: tx), let first = group.classIDs.first,
             let home = try Directory.schoolClass(first, in: tx), !ClubLessons.kinds.contains(group.kind)

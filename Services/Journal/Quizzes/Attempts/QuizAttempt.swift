@@ -2,19 +2,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// One attempt of a pupil at a test: what he was asked, in his own order, and how long he has.
+/// One attempt of a pupil at a test: his questions in his own order, and its deadline.
 struct QuizAttempt: Sendable, Equatable {
     let id: UUID
     let assignedID: UUID
     let personID: UUID
-    /// From 1 on.
+    /// The attempt's number, counted from 1.
     let number: Int
     let questions: [UUID]
     let started: Date
     let ends: Date
     let handedIn: Date?
 
-    /// Nobody has to hand in: when the time is over, what was saved counts.
+    /// Whether the attempt was handed in or its time has run out; in both cases the saved answers count.
     func isOver(at now: Date) -> Bool { handedIn != nil || ends <= now }
 
     /// The numbers of the questions that are not answered.
@@ -22,7 +22,7 @@ struct QuizAttempt: Sendable, Equatable {
         questions.enumerated().filter { answers[$0.element]?.isEmpty ?? true }.map { $0.offset + 1 }
     }
 
-    /// Derived from the attempt's number, so that a repeated request begins one attempt.
+    /// Returns an attempt's identifier, derived from its number so that a repeated request begins one attempt.
     static func id(_ assigned: UUID, _ pupil: UUID, _ number: Int) -> UUID { .derived(from: assigned, "attempt \(pupil) \(number)") }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [QuizAttempt] {
@@ -41,12 +41,12 @@ struct QuizAttempt: Sendable, Equatable {
         Dictionary(grouping: try found("person_id = \(pupil)", in: transaction), by: \.assignedID)
     }
 
-    /// Those of everybody at one test.
+    /// Returns all pupils' attempts at an assigned test.
     static func all(_ assigned: UUID, in transaction: borrowing Transaction) throws -> [QuizAttempt] {
         try found("assigned_id = \(assigned)", in: transaction)
     }
 
-    /// How many attempts a pupil has at each test: as many as everybody, and those that the teacher gave him besides.
+    /// Returns how many attempts the pupil is allowed at each assigned test, including extra ones from the teacher.
     static func allowed(_ tests: [AssignedQuiz], _ pupil: UUID, in transaction: borrowing Transaction) throws -> [UUID: Int] {
         guard !tests.isEmpty else { return [:] }
         let rows = try transaction.rows(
@@ -55,9 +55,9 @@ struct QuizAttempt: Sendable, Equatable {
         return Dictionary(tests.map { ($0.id, $0.quiz.attempts + (extra[$0.id] ?? 0)) }, uniquingKeysWith: { $1 })
     }
 
-    /// Gives the open attempts at a test the end that its minutes and its closing hour now allow.
+    /// Recomputes the deadlines of a test's open attempts from its current time limit and closing time.
     ///
-    /// Fewer minutes leave a pupil up to five more, so that a slip of the teacher's finger ends nobody's work.
+    /// A shortened limit still leaves a pupil up to five minutes, so that a teacher's typo ends nobody's work.
     static func retime(of quiz: UUID, at now: Date, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -68,7 +68,7 @@ struct QuizAttempt: Sendable, Equatable {
             """)
     }
 
-    /// What was answered, by attempt and question.
+    /// Returns the saved answers, keyed by attempt and then by question.
     static func answers(_ attempts: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [UUID: QuizAnswer]] {
         try transaction.records(
             "select attempt_id, question_id, chosen, words, points from quiz_answer where attempt_id = any(\(attempts))"

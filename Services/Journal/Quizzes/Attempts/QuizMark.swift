@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The mark that a teacher gave for a test, and the scale by which one is proposed (TS-04).
+/// The mark that a teacher gave a pupil for a test (TS-04).
 struct QuizMark: Sendable, Equatable {
     let value: String
     /// The value last written to the gradebook; nil until then.
@@ -25,10 +25,10 @@ struct QuizMark: Sendable, Equatable {
     }
 }
 
-/// What an attempt is worth so far.
+/// The points that an attempt has earned so far.
 struct QuizScore: Sendable, Equatable {
     let attempt: UUID
-    /// By question; nil where the teacher has still to read the answer.
+    /// The points for each question; nil for an answer that the teacher has yet to score.
     let points: [UUID: QuizPoints?]
     let reached: QuizPoints
     let maximum: Int
@@ -48,7 +48,7 @@ struct QuizScore: Sendable, Equatable {
 
     func proposal(by steps: MarkSteps) -> String? { unread > 0 || maximum == 0 ? nil : steps.mark(reached, of: maximum) }
 
-    /// The best attempt counts, of equal ones the newest.
+    /// Returns the score that counts: the one with the highest share of points, and among equal ones the newest.
     static func best(_ scores: [QuizScore]) -> QuizScore? {
         scores.reduce(nil) { best, one in
             guard let best else { return one }

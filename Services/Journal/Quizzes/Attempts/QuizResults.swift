@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// How a group took a test: of each pupil the attempt that counts, and how each question went.
+/// A group's results in an assigned test: each pupil's best attempt, and the success rate of each question.
 struct QuizResults: Sendable {
     struct Line: Sendable {
         let pupil: ChildRecord
@@ -13,10 +13,10 @@ struct QuizResults: Sendable {
     }
 
     let assigned: AssignedQuiz
-    /// Those that were asked, in the order of the test.
+    /// The questions asked in any finished attempt, in the test's order.
     let questions: [QuizQuestion]
     let lines: [Line]
-    /// By attempt and question.
+    /// The answers of finished attempts, keyed by attempt and then by question.
     let answers: [UUID: [UUID: QuizAnswer]]
 
     init(_ assigned: AssignedQuiz, on day: Day, at now: Date, in transaction: borrowing Transaction) throws {
@@ -36,7 +36,8 @@ struct QuizResults: Sendable {
         }
     }
 
-    /// The percentage of a question's points that the group got, and the number of scored answers; nil while there is none.
+    /// Returns the percentage of a question's points that the group got, and the number of scored answers.
+    /// The result is nil while no answer is scored.
     func share(of question: QuizQuestion) -> (percent: Int, answers: Int)? {
         let reached = lines.compactMap { $0.best?.points[question.id].flatMap { $0?.hundredths } }
         return reached.isEmpty ? nil : (reached.reduce(0, +) / (question.points * reached.count), reached.count)

@@ -4,15 +4,15 @@ import Kernel
 import Postgres
 import Web
 
-/// What came of a test, for its teacher: how each question went, what each pupil got, and the marks that he gives (TS-04).
+/// The teacher's page of a test's results: success by question, points by pupil, and a form for marks (TS-04).
 struct QuizResultsPage: Page {
     struct Question: Encodable, Sendable, Equatable {
         let number: Int
         let text: String
         let percent: Int
-        /// `62 %`.
+        /// The group's percentage as text: `62 %`.
         let share: String
-        /// Whether most did not know it.
+        /// Whether the group got less than half of the question's points.
         let isBad: Bool
     }
 
@@ -28,7 +28,7 @@ struct QuizResultsPage: Page {
         let hasAttempt: Bool
         let cells: [Cell]
         let sum: String
-        /// `пишет`, `не сдавал`, `2 попытки`.
+        /// A note that the pupil is still writing (`пишет`) or has several attempts (`2 попытки`); otherwise empty.
         let state: String
         let field: String
         let value: String
@@ -50,24 +50,24 @@ struct QuizResultsPage: Page {
     let unread: String?
     let reading: String
     let scale: String
-    /// In which lesson the marks are to stand; nil once they do.
+    /// The choice of the gradebook lesson for the marks; nil once they are in the gradebook.
     let lessonField: Field?
-    /// As what kind of work; nil once the gradebook has the work.
+    /// The choice of the kind of work; nil once the gradebook has the work.
     let kindField: Field?
-    /// Why marks of a closed period are corrected; nil while nobody has to say it.
+    /// The field for the reason to correct marks of a closed period; nil unless a reason is required.
     let reasonField: Field?
     let mayWrite: Bool
-    /// `Отметки стоят в журнале: 20 ноября`.
+    /// The note that the marks are in the gradebook: `Отметки стоят в журнале: 20 ноября`.
     let written: String?
-    /// The lesson in which they stand.
+    /// The URL of the gradebook lesson that holds the marks.
     let gradebook: String?
-    /// That saved marks are not in the gradebook; nil if there are none such.
+    /// The warning that some saved marks are not in the gradebook; nil if there are none.
     let unwritten: String?
     let fields: [Field]
     let withdrawal: Confirmation?
     let saved: String?
     let alarm: String?
-    /// Whether the form of its days has come back with errors.
+    /// Whether the form of the test's opening and closing times has validation errors.
     let isPeriodRefused: Bool
 }
 

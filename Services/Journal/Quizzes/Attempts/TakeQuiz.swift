@@ -5,23 +5,24 @@ import Kernel
 import Postgres
 import Web
 
-/// A pupil takes a test: he begins, each answer is kept as it comes, and he hands in. The clock is the school's.
+/// Handles a pupil's attempt at a test: beginning it, saving each answer, and handing in.
+/// Deadlines follow the server's clock.
 struct TakeQuiz {
     /// Answers, as a page sends them.
     struct Fields: Inputs {
         /// The questions whose answers the form carries.
         let shown = Input.identifier("shown").many
-        /// By question: the options or pairs that are chosen, or the words.
+        /// A question's answer, with the question's identifier as `{row}`: the chosen options or pairs, or typed text.
         let answer = Input.text("answer-{row}", maximumLength: QuizQuestion.maximumAnswerLength).many
         let device = Input.line("device", maximumLength: 200).optional
-        /// Grows with every request of a device.
+        /// A counter that grows with each request from a device, so that late requests can be ignored.
         let step = Input.whole("step", in: 0...Int.max).optional
     }
 
     static let inputs = Fields()
-    /// Which attempt the page offered.
+    /// The number of the attempt that the page offered to begin.
     static let number = Input.whole("number", in: 1...1000).optional
-    /// He hands in although questions are left out.
+    /// The pupil's confirmation that he hands in with questions unanswered.
     static let sure = Input.yesWhenSent("sure", value: "1")
 
     let database: Database
@@ -30,7 +31,7 @@ struct TakeQuiz {
     static let noAttempts = Problem(.conflict, "You have no attempts left for this test")
     static let noQuestions = Problem(.conflict, "This test has no questions yet")
 
-    /// Begins an attempt, or goes on with the one that is open. Pressed twice, or on a page that is old, it is one attempt.
+    /// Begins an attempt, or resumes the open one. A double click or a stale page creates no second attempt.
     func begin(_ visit: Visit) async throws -> Answer {
         let (id, pupil) = (try visit.uuid("assigned"), visit.viewer.personID)
         let asked = try await visit.formReader()[Self.number]
@@ -60,7 +61,7 @@ struct TakeQuiz {
         return .seeOther(Routes.address("/journal/attempts/{attempt}", attempt))
     }
 
-    /// The attempt that a path names; somebody else's is none.
+    /// Returns the attempt in the request's path; throws `notFound` if it belongs to another pupil.
     static func own(_ visit: Visit, in transaction: borrowing Transaction) throws -> QuizAttempt {
         guard let attempt = try QuizAttempt.find(try visit.uuid("attempt"), in: transaction), attempt.personID == visit.viewer.personID
         else {
@@ -69,7 +70,7 @@ struct TakeQuiz {
         return attempt
     }
 
-    /// Keeps some answers, as the page sends them one by one.
+    /// Saves the answers that the page sends while the pupil is writing.
     func save(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         try await database.transaction { tx in
@@ -80,7 +81,7 @@ struct TakeQuiz {
         return .noContent
     }
 
-    /// Keeps what is on the page, and hands in; with questions left out he is asked once more.
+    /// Saves the page's answers and hands the attempt in; with questions unanswered it first asks for confirmation.
     func handIn(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let isDone = try await database.transaction { tx -> Bool in
@@ -104,7 +105,7 @@ struct TakeQuiz {
         return try own(visit, in: transaction)
     }
 
-    /// Writes down the answers to the questions that a form shows. A late repeat of what a device sent before changes nothing.
+    /// Stores the answers to the questions that the form shows. An out-of-order request from a device is ignored.
     private static func keep(_ reader: FormReader, of attempt: QuizAttempt, in transaction: borrowing Transaction) throws {
         let (shown, device) = try reader.read(inputs.shown, inputs.device)
         let (visit, step) = (reader.visit, reader[inputs.step].map { Int64($0) })

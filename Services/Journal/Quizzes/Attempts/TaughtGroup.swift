@@ -3,16 +3,16 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom somebody teaches what: to them he can give a test.
+/// A group and a subject that a teacher teaches it; he can assign tests to such a group.
 struct TaughtGroup: Sendable, Equatable {
-    /// Of a whole class its own identifier.
+    /// The group's identifier; for a whole class, the class's identifier.
     let id: UUID
     let schoolID: UUID
     let subject: String
-    /// `7 «Б»`; `7 «Б», 1 группа`; `Шахматы`.
+    /// The group's display name: `7 «Б»`, `7 «Б», 1 группа` or `Шахматы`.
     let title: String
 
-    /// The classes, their parts, clubs and courses in which the viewer may write lessons down.
+    /// Returns the classes, subgroups, clubs and courses in which the user may record lessons, once for each subject.
     static func of(_ viewer: Viewer, on today: Day, in tx: borrowing Transaction) throws -> [TaughtGroup] {
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         var found: [TaughtGroup] = []

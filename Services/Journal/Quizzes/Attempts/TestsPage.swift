@@ -4,21 +4,21 @@ import Kernel
 import Postgres
 import Web
 
-/// «Тесты»: what a pupil has been given and can take now, and below it what was taken and may be read through (TS-01, TS-02).
+/// The pupil's page «Тесты»: the tests open to him now, then past tests that he may review (TS-01, TS-02).
 struct TestsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
-        /// `Биология · сегодня до 18:00`.
+        /// The subject and the deadline or date: `Биология · сегодня до 18:00`.
         let detail: String
-        /// `10 вопросов · 1 попытка · 20 минут`.
+        /// The test's rules: `10 вопросов · 1 попытка · 20 минут`.
         let rules: String
-        /// What the button says; nil where there is nothing left to press.
+        /// The button's label; nil when there is no action.
         let button: String?
-        /// Where it begins, or where it is read.
+        /// The URL that begins an attempt or, for a past test, shows the last attempt.
         let address: String
-        /// Of the attempt that would begin: sent twice it is the same.
+        /// The number of the attempt that the button begins, so that a repeated request begins only one.
         let number: Int
-        /// What came of it so far.
+        /// A note on the test's state, such as that it was handed in.
         let state: String?
         let mark: MarkCell?
     }
@@ -33,16 +33,16 @@ struct TestsPage: Page {
 }
 
 extension TestsPage {
-    /// How long a test that is over can be looked at, in seconds.
+    /// How long a closed test stays on the page, in seconds.
     private static let remembered: TimeInterval = 200 * 86_400
 
     private struct Reading {
         let given: [AssignedQuiz]
-        /// By assigned test, as are the next two.
+        /// The pupil's attempts, keyed by assigned test like the next two properties.
         let attempts: [UUID: [QuizAttempt]]
         let allowedAttempts: [UUID: Int]
         let marks: [UUID: String]
-        /// By test.
+        /// The number of questions, keyed by test.
         let questionCounts: [UUID: Int]
     }
 

@@ -1,33 +1,33 @@
 import Foundation
 import Kernel
 
-/// The letters and numbers before options. Teachers mix the two alphabets where their letters look alike.
+/// Parses the labels of options: letters or numbers. Teachers mix Latin and Cyrillic letters that look alike.
 enum OptionLabel {
     private static let alphabets = ["абвгдежзикл", "abcdefghijk"].map { $0.map(String.init) }
     private static let twins = ["a": "а", "а": "a", "b": "в", "в": "b", "c": "с", "с": "c", "e": "е", "е": "e"]
 
     static func isOne(_ label: String) -> Bool { !places(label).isEmpty }
 
-    /// Where it may stand in a list, from 0: the place in its own alphabet comes first.
+    /// Returns the zero-based positions that a label can stand for, the one in its own alphabet first.
     static func places(_ label: String) -> [Int] {
         if label.count <= 3, label.allSatisfy(\.isNumber), let number = Int(label) { return number > 0 ? [number - 1] : [] }
         return [label, twins[label] ?? ""].flatMap { letter in alphabets.compactMap { $0.firstIndex(of: letter) } }
     }
 
-    /// The one option that has this label, or one that looks like it.
+    /// Returns the index of the only option with this label or its look-alike; nil if none or several have the label.
     static func find(_ label: String, among labels: [String]) -> Int? {
         let same = labels.indices.filter { labels[$0] == label }
         return same.count > 1 ? nil : same.first ?? twins[label].flatMap(labels.firstIndex(of:))
     }
 }
 
-/// Which options the words after «Ответ:» name.
+/// The options that the text after «Ответ:» names as right.
 struct AnswerKey {
-    /// In the order in which they are named.
+    /// The zero-based positions of the named options, in the order in which they are named.
     var places: [Int]
-    /// Whether it could have been read in another way.
+    /// Whether the key was ambiguous, so that this reading is a guess.
     var isGuess = false
-    /// What follows the answer and explains it.
+    /// The explanation that follows the answer, if any.
     var rest = ""
 
     private static func tokens(_ key: String) -> [String] {
@@ -41,9 +41,9 @@ struct AnswerKey {
         return !tokens.isEmpty && tokens.allSatisfy(OptionLabel.isOne)
     }
 
-    /// Takes `б`, `а, в`, `ав`, `б) Канберра` and `Канберра`; nil where it names no option.
+    /// Parses a key such as `б`, `а, в`, `ав`, `б) Канберра` or `Канберра`; nil when it names no option.
     ///
-    /// - Parameter prefersText: whether «2» is the option that says 2, rather than the second.
+    /// - Parameter prefersText: whether «2» means the option whose text is 2, rather than the second option.
     init?(_ key: String, labels: [String], texts: [String], prefersText: Bool = false) {
         guard key.utf8.count <= 4 * QuizQuestion.maximumTextLength else { return nil }
         func bare(_ text: some StringProtocol) -> String {
@@ -56,7 +56,7 @@ struct AnswerKey {
         let bareTexts = texts.map(bare)
         func byText(_ part: String) -> Int? { texts.firstIndex(of: part.trimmed) ?? bareTexts.firstIndex(of: bare(part)) }
         func byLabel(_ part: String) -> Int? { OptionLabel.find(part, among: labels) }
-        /// `б) Канберра` gives the option and the words behind its label.
+        /// Splits text such as `б) Канберра` into the option's position and the words after its label.
         func labelled(_ part: String) -> (place: Int, rest: String)? {
             let text = part.trimmed.drop { $0 == "(" }
             let label = text.prefix { $0.isLetter || $0.isNumber }
@@ -91,9 +91,9 @@ struct AnswerKey {
         }
     }
 
-    /// Takes `А-2, Б-1`, `1б 2а`, or `21` for the lettered items in their order.
+    /// Parses the key of a matching question: `А-2, Б-1`, `1б 2а`, or `21` for the lettered items in their order.
     ///
-    /// - Returns: whether the lettered items are the ones to be given a match, and for each of them the place of its match.
+    /// - Returns: whether the lettered items are the left side, and the position of each left item's match.
     static func pairs(_ key: String, lettered: [String], numbered: [String]) -> (isLetteredLeft: Bool, matches: [Int])? {
         let signs = key.lowercased().filter { $0.isLetter || $0.isNumber }.map(String.init)
         if signs.count == lettered.count, case let matches = signs.compactMap({ numbered.firstIndex(of: $0) }), matches.count == signs.count

@@ -4,9 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// The latest list that was brought for a test: waiting in its preview, or taken. Its pictures hang on its questions from the start.
+/// A test's latest import of questions, either awaiting confirmation in the preview or already added.
+/// Its pictures are attached to its questions from the start.
 struct BroughtQuestions: Sendable {
-    /// What a teacher has pasted and chosen.
+    /// The text that a teacher pasted and the file that he uploaded.
     struct Source: Sendable {
         let text: String
         let file: FormFile?
@@ -16,7 +17,7 @@ struct BroughtQuestions: Sendable {
     let list: QuestionList
     let isTaken: Bool
 
-    /// How long a preview waits at least, in seconds. Older ones go when their teacher brings any list.
+    /// How long an unconfirmed preview is stored at least, in seconds; older ones go at the teacher's next import.
     private static let waits: TimeInterval = 86_400
 
     static func latest(of quiz: UUID, in transaction: borrowing Transaction) throws -> BroughtQuestions? {
@@ -25,7 +26,7 @@ struct BroughtQuestions: Sendable {
         }.first
     }
 
-    /// What a list in doubt was read from.
+    /// Returns the pasted text and file of the test's import; they are stored only while its columns are ambiguous.
     static func source(of quiz: UUID, in transaction: borrowing Transaction) throws -> Source? {
         try transaction.first(
             "select pasted, file_name, content from quiz_list where quiz_id = \(quiz) and content is not null",
@@ -33,14 +34,14 @@ struct BroughtQuestions: Sendable {
         ).map { Source(text: $0, file: FormFile(name: $1, content: $2)) }
     }
 
-    /// The test of the path, locked, so that its lists are brought and taken one after the other.
+    /// Returns the test in the request's path, locked so that its imports run one after the other.
     static func lockQuiz(_ visit: Visit, in transaction: borrowing Transaction) throws -> Quiz {
         let quiz = try Quiz.named(visit, in: transaction)
         try transaction.execute("select id from quiz where id = \(quiz.id) for no key update")
         return quiz
     }
 
-    /// Stores it in place of the test's list before it.
+    /// Stores this import and its pictures, replacing the test's previous import.
     func keep(for quiz: Quiz, from source: Source, _ visit: Visit, in tx: borrowing Transaction) throws {
         let abandoned = try tx.rows(
             """
@@ -65,7 +66,7 @@ struct BroughtQuestions: Sendable {
         }
     }
 
-    /// Adds its questions to the test.
+    /// Adds the imported questions to the test, and marks the import as added.
     func take(into quiz: UUID, in transaction: borrowing Transaction) throws {
         try QuizQuestion.append(list.questions, to: quiz, in: transaction)
         try transaction.execute(

@@ -1,12 +1,13 @@
 import Foundation
 import Kernel
 
-/// The answers to all questions, written after them: «Ответы: 1-б, 2-а», a line for each, or a row of numbers above a row of letters.
+/// An answer key written after all questions of a text.
+/// It reads «Ответы: 1-б, 2-а», or has a line for each answer, or a row of numbers above a row of letters.
 struct FinalKey {
-    /// `variant` is the number of the paper, where the key is to several: «Вариант 2: 1-б, 2-а».
+    /// One question's answer; `variant` is the test version, when the key covers several: «Вариант 2: 1-б, 2-а».
     typealias Entry = (question: Int, answer: String, line: Int, variant: Int?)
 
-    /// Where it begins among the lines, and where the lines after it begin.
+    /// The indices of the lines that the key occupies.
     let range: Range<Int>
     let entries: [Entry]
 
@@ -32,7 +33,7 @@ struct FinalKey {
         return (number, text[last.endIndex...].drop(while: " \t:.".contains).trimmed)
     }
 
-    /// The first one that begins at or after a line.
+    /// Finds the first answer key after the line at index `start`; nil if there is none.
     init?(in lines: [QuestionLine], from start: Int) {
         for index in lines.indices.dropFirst(start + 1) {
             let text = lines[index].text
@@ -62,7 +63,7 @@ struct FinalKey {
         return nil
     }
 
-    /// - Returns: the entries, and how many of the lines after the first hold them.
+    /// Parses the key's entries, and returns them with the number of lines of `rest` that they occupy.
     private static func entries(_ first: QuestionLine, _ rest: ArraySlice<QuestionLine>, areLabels: Bool) -> ([Entry], Int) {
         var (entries, count): ([Entry], Int) = ([], 0)
         var numbers: [Int] = []
@@ -97,7 +98,7 @@ struct FinalKey {
         return (entries, count)
     }
 
-    /// Cuts a line before each next number that is followed by a sign or a letter: `1-2,3; 2-1` has two answers.
+    /// Splits a line into numbered answers, cutting before each next question number: `1-2,3; 2-1` has two answers.
     private static func split(_ text: String, from lowest: Int) -> [(question: Int, answer: String)] {
         guard let first = Int(text.prefix(4).prefix(while: \.isNumber)), first >= lowest else { return [] }
         var (found, rest, number): ([(question: Int, answer: String)], Substring, Int) = ([], text[...], first)

@@ -4,10 +4,11 @@ import Tables
 
 /// Reads GIFT, the open text format of Moodle: `Столица Франции? {=Париж ~Лион ~Марсель}`.
 enum GiftText {
-    /// Comments before a question that say what GIFT has no sign for.
+    /// The comments that precede a question to carry settings for which GIFT has no syntax.
     static let (pointsComment, allOrNothingComment) = ("// points:", "// all or nothing")
 
-    /// The signs that a backslash keeps from being signs. While signs are looked for, a private character stands for each.
+    /// GIFT's special characters, which a backslash escapes.
+    /// During parsing, a private-use character replaces each escaped one.
     static let signs: [Character] = ["\\", "~", "=", "#", "{", "}", ":"]
     private static let hidden: [Character] = [
         "\u{F810}", "\u{F811}", "\u{F812}", "\u{F813}", "\u{F814}", "\u{F815}", "\u{F816}", "\u{F817}",
@@ -39,7 +40,7 @@ enum GiftText {
         return text.first.map("=~#".contains) == true || ["T", "F", "TRUE", "FALSE"].contains(word.trimmed.uppercased())
     }
 
-    /// Whether more lines speak for GIFT than for answers that are written on lines of their own.
+    /// Whether the text is GIFT: more of its lines look like GIFT than like answers in a teacher's free-form text.
     static func isOne(_ lines: [QuestionLine]) -> Bool {
         var (gift, written, isInside) = (0, 0, false)
         for text in lines.map(\.text) where !text.isEmpty {
@@ -58,7 +59,8 @@ enum GiftText {
             && hidingEscapes(text).split(separator: "{", omittingEmptySubsequences: false).dropFirst().contains(where: beginsAnswers)
     }
 
-    /// A blank line ends a question, and so does the next question's beginning after a closing brace.
+    /// Parses the lines into questions and adds them to the list.
+    /// A question ends at a blank line, or where the next one begins after a closing brace.
     static func read(_ lines: [QuestionLine], files: [String: Data], into list: inout QuestionList) {
         var (block, comments, isInside): ([QuestionLine], [String], Bool) = ([], [], false)
         func finish() {
@@ -189,7 +191,8 @@ enum GiftText {
         if !inside.isEmpty, draft.answers.isEmpty { draft.refusal = draft.refusal ?? QuestionDraft.noRightAnswer }
     }
 
-    /// Where each answer has a line of its own, an `=` inside a line is part of its answer.
+    /// Splits the text between the braces into answers.
+    /// When each answer has its own line, an `=` inside a line is part of the answer.
     private static func listed(_ inside: Substring, _ draft: inout QuestionDraft) -> [Listed] {
         let lines = inside.split(separator: "\n")
         let isLinewise = lines.count >= 2 && lines.allSatisfy { $0.first == "=" || $0.first == "~" }
@@ -224,14 +227,16 @@ enum GiftText {
     }
 }
 
-/// What GIFT and Moodle XML have in common.
+/// Builds answers in the ways that the GIFT and Moodle XML parsers share.
 extension QuestionDraft {
-    /// The right one comes first.
+    /// Returns the two options of a true-or-false question, the right one first.
     static func trueOrFalse(_ isTrue: Bool) -> [Answer] {
         [Answer(text: isTrue ? "верно" : "неверно"), Answer(text: isTrue ? "неверно" : "верно", isRight: false)]
     }
 
-    /// - Parameter isSingle: whether one option is chosen. Then the first that earns everything is the right one.
+    /// Sets the options of a choice question, scaling the weights of several right ones to add up to 100.
+    ///
+    /// - Parameter isSingle: whether the pupil chooses one option; then the first with weight 100 is right.
     mutating func addChoice(_ options: [(text: String, weight: Double)], isSingle: Bool) {
         let best = options.firstIndex { $0.weight == 100 }
         let sum = options.reduce(0) { $0 + max(0, $1.weight) }
@@ -257,7 +262,7 @@ extension QuestionDraft {
         answers.append(Answer(text: words.replacing("\\*", with: "*").trimmed, weight: weight, tolerance: tolerance))
     }
 
-    /// Takes `3.14`, `3.14:0.01` or `1..5`.
+    /// Adds a numeric answer written as `3.14`, with a tolerance as `3.14:0.01`, or as a range `1..5`.
     mutating func addNumber(_ text: String, weight: Double) {
         guard weight > 0 else { return addTyped(text, weight: weight) }
         let isRange = text.contains("..")
@@ -271,7 +276,7 @@ extension QuestionDraft {
         addTyped(middle.withComma, weight: weight, tolerance: tolerance.magnitude.withComma)
     }
 
-    /// As programs write it: `0.5`, `.5`, `1.0E-5`.
+    /// Parses a number in machine notation: `0.5`, `.5`, `1.0E-5`.
     private static func number(_ text: String) -> Decimal? {
         let parts = text.lowercased().split(separator: "e", omittingEmptySubsequences: false).map(String.init)
         guard parts.count <= 2, let exponent = parts.count == 2 ? Int(parts[1]) : 0, (-30...30).contains(exponent) else { return nil }

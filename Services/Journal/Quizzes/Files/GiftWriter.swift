@@ -1,8 +1,8 @@
 import Foundation
 
-/// Writes questions as GIFT, for Moodle and for a colleague: ``GiftText`` reads the same questions from it.
+/// Exports questions as GIFT, for Moodle or a colleague; ``GiftText`` reads the same questions back.
 enum GiftWriter {
-    /// - Parameter pictures: by question. They are written into its text, which is HTML then.
+    /// Returns the questions as GIFT; `pictures`, keyed by question, are embedded in its text, which becomes HTML.
     static func text(_ questions: [QuizQuestion], pictures: [UUID: [Data]] = [:]) -> String {
         questions.map { question in
             var lines: [String] = []
@@ -40,7 +40,9 @@ enum GiftWriter {
         }
     }
 
-    /// GIFT cannot escape an arrow, a weight or the name of a format, so an answer that looks like one names its own format.
+    /// Returns an answer escaped for GIFT.
+    /// An answer that looks like an arrow, a weight or a format name gets a format prefix, since GIFT cannot escape
+    /// those.
     private static func answer(_ text: String, isHTML: Bool) -> String {
         if text.contains("->") { return "[html]" + escaped(html(text)) }
         return (isHTML && !text.isEmpty || text.first == "%" || text.first == "[" ? "[plain]" : "") + escaped(text)

@@ -19,7 +19,7 @@ enum MoodleXML {
 
     private static let maximumElements = 200_000
 
-    /// Zero bytes are dropped, so that tags are found in UTF-16 too.
+    /// Whether the content is Moodle XML. Zero bytes are ignored, so that tags are found in UTF-16 too.
     static func isOne(_ content: Data) -> Bool {
         let beginning = String(decoding: content.prefix(4000).filter { $0 != 0 && $0 < 128 }, as: UTF8.self).trimmed
         return beginning.hasPrefix("<") && (beginning.contains("<quiz>") || beginning.contains("<quiz "))

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Tables
 
-/// A question as a reader has found it, before it is known to be sound.
+/// A question as a parser found it, before validation.
 struct QuestionDraft {
     struct Answer {
         var text: String
@@ -12,9 +12,9 @@ struct QuestionDraft {
         var match: String?
     }
 
-    /// Where it begins.
+    /// The number of the line on which the question begins.
     let line: Int
-    /// The same in words, for a table of several sheets.
+    /// The question's position in words, for a table with several sheets.
     var place: Sentence?
     var text = ""
     var answers: [Answer] = []
@@ -22,10 +22,10 @@ struct QuestionDraft {
     var isChoice = false
     var points = 1
     var markup = QuestionMarkup()
-    /// Each with one `%@`, for the line.
+    /// Warnings about what the parser guessed; each has one `%@` for the line number.
     var guesses: [Sentence] = []
     var unused: [(text: String, why: Sentence)] = []
-    /// Why its reader could not make sense of it.
+    /// Why the parser could not read the question; nil if it could.
     var refusal: Sentence?
 
     static let feedback = Sentence("Explanations and feedback are not kept.")
@@ -39,7 +39,8 @@ struct QuestionDraft {
     static let answerInBrackets = Sentence(
         "The pupil will see the words in brackets after the question. If they are its answer, write it as «Ответ: …». Rows: %@.")
 
-    /// «Кто написал «Муму»? (Тургенев)». It is not taken for the answer, for «(в метрах)» looks the same.
+    /// Whether a question without answers ends in brackets that may reveal one: «Кто написал «Муму»? (Тургенев)».
+    /// The brackets are not parsed as the answer, because «(в метрах)» looks the same.
     var mayShowAnswer: Bool {
         let end = text.trimmed.reversed().drop { $0 == "." }
         guard answers.isEmpty, end.first == ")" else { return false }
@@ -47,7 +48,8 @@ struct QuestionDraft {
         return before.map { "?.!…:_»".contains($0) } ?? false
     }
 
-    /// With matches one pairs, with wrong answers one chooses, with right ones alone one types, and without any the teacher reads it.
+    /// The kind inferred from the answers.
+    /// Matches make it matching, wrong answers a choice, only right answers typed, and no answers an essay.
     private var kind: QuizQuestion.Kind {
         if answers.contains(where: { $0.match != nil }) { return .matching }
         return isChoice || answers.contains { !$0.isRight } ? .choice : answers.isEmpty ? .essay : .typed
@@ -64,7 +66,7 @@ struct QuestionDraft {
         return QuizQuestion(id: .v7(), kind: kind, text: text.trimmed, options: options, points: points)
     }
 
-    /// Why it does not fit into a question of a test.
+    /// Why the draft cannot become a question of a test; nil if it is valid.
     var flaw: Sentence? {
         let texts = answers.flatMap { [$0.text, $0.match ?? ""] }
         if let refusal = refusal ?? markup.refusal { return refusal }
@@ -84,7 +86,7 @@ struct QuestionDraft {
         return kind == .choice && !answers.contains(where: \.isRight) ? Self.noRightAnswer : nil
     }
 
-    /// Takes `2`, `2 балла` or `1.0000000`; a part of a point is rounded.
+    /// Sets the points from text such as `2`, `2 балла` or `1.0000000`; a fraction is rounded.
     mutating func setPoints(_ written: String) {
         let digits = written.trimmed.prefix { $0.isASCII && $0.isNumber || $0 == "," || $0 == "." }
         let unit = written.trimmed.dropFirst(digits.count).trimmed.lowercased()
@@ -95,23 +97,23 @@ struct QuestionDraft {
         if Double(points) != number { guesses.append(Sentence("Points are rounded to whole ones. Rows: %@.")) }
     }
 
-    /// An answer that is typed: `3,14 ± 0,01` has a tolerance.
+    /// Parses the right answer of a typed question; `3,14 ± 0,01` gives a number with a tolerance.
     static func typed(_ text: String) -> Answer {
         let parts = text.split(separator: "±").map(\.trimmed)
         guard parts.count == 2, parts.allSatisfy({ TypedAnswer($0).number != nil }) else { return Answer(text: text) }
         return Answer(text: parts[0], tolerance: parts[1])
     }
 
-    /// Right answers without wrong ones: pairs where each is `Италия -> Рим`, and otherwise what is typed.
+    /// Parses a list of right answers: as pairs if each is like `Италия -> Рим`, otherwise as typed answers.
     static func typedOrPaired(_ texts: [String]) -> [Answer] {
         let sides = texts.map { $0.split(separator: "->", omittingEmptySubsequences: false).map(\.trimmed) }
         guard texts.count >= 2, sides.allSatisfy({ $0.count == 2 }) else { return texts.map(typed) }
         return sides.map { Answer(text: $0[0], match: $0[1]) }
     }
 
-    /// Numbers the pictures, and puts `[рис. 2]` where one stood inside the text or in an answer.
+    /// Returns the pictures in numbered order, and puts `[рис. 2]` where one stood inside the text or an answer.
     ///
-    /// Those of answers are shuffled, so that a number does not tell the right one.
+    /// The answers' pictures are shuffled, so that a number does not reveal the right answer.
     mutating func placePictures() -> [Data] {
         let all = Array(markup.pictures.indices)
         let own = all.filter { text.contains(QuestionMarkup.marker($0)) }

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Tables
 
-/// Questions that a teacher has elsewhere, as they will be stored, with all of their text or file that will not be.
+/// The questions parsed from a teacher's text or file, with a report of what was refused, skipped or guessed.
 struct QuestionList: Codable, Sendable, Equatable {
     /// A question that cannot be read.
     struct Refusal: Codable, Sendable, Equatable {
@@ -11,7 +11,7 @@ struct QuestionList: Codable, Sendable, Equatable {
         let why: Sentence
     }
 
-    /// One thing that is said of several lines.
+    /// One message of the report, with all the lines to which it applies.
     private struct Remark: Codable, Sendable, Equatable {
         let sentence: Sentence
         let isGuess: Bool
@@ -20,14 +20,14 @@ struct QuestionList: Codable, Sendable, Equatable {
     }
 
     var questions: [QuizQuestion] = []
-    /// By question. They are stored as files.
+    /// The pictures of each question; they are stored as attached files, not in the list's JSON.
     var pictures: [UUID: [Data]] = [:]
     private(set) var refused: [Refusal] = []
-    /// How many more were refused than are listed.
+    /// How many refused questions `refused` omits because of its size limit.
     private(set) var moreRefused = 0
-    /// For each field that several columns could fill, their titles; the first is read.
+    /// For each field that several columns could fill, the titles of those columns; the first is the one read.
     var rivals: [[String]] = []
-    /// What is said of the file as a whole, and of a table's cells.
+    /// The report's messages about the file as a whole and about a table's cells.
     var cells = CellAccount()
     private var remarks: [Remark] = []
 
@@ -42,10 +42,10 @@ struct QuestionList: Codable, Sendable, Equatable {
         Sentence(
             "A list of questions may have %@ MB of text in %@ lines at most: divide it.", "\(maximumTextBytes >> 20)", "\(maximumLines)"))
 
-    /// All that is not used, apart from refused questions, and all that was guessed.
+    /// The report of everything skipped or guessed, apart from refused questions.
     var account: CellAccount { account(naming: RowNames()) }
 
-    /// Puts the remarks into ``cells`` while the sheets of their lines are known.
+    /// Moves the remarks into ``cells`` with their rows named by sheet, while the sheets' names are still known.
     mutating func nameRows(by names: RowNames) {
         if names.hasSheets { (cells, remarks) = (account(naming: names), []) }
     }
@@ -68,7 +68,7 @@ struct QuestionList: Codable, Sendable, Equatable {
 // MARK: - Reading
 
 extension QuestionList {
-    /// Reads a text: Moodle XML, GIFT, or questions as teachers write them down.
+    /// Parses a text in Moodle XML, GIFT, or a teacher's free form.
     static func read(text: String) throws(FileRefused) -> QuestionList {
         if MoodleXML.isOne(Data(text.utf8.prefix(4000))) { return try MoodleXML.read(Data(text.utf8)) }
         let (rest, files) = QuestionMarkup.withoutInlinePictures(text)
@@ -108,7 +108,7 @@ extension QuestionList {
 // MARK: - What the readers find
 
 extension QuestionList {
-    /// Adds a question, or says why it cannot be asked.
+    /// Adds a draft as a question, or records why it is refused.
     mutating func add(_ draft: QuestionDraft) {
         var draft = draft
         let pictures = draft.placePictures()
@@ -134,12 +134,12 @@ extension QuestionList {
         refused.append(Refusal(place: place, beginning: Self.excerpt(text), why: why))
     }
 
-    /// Names words that are not stored.
+    /// Records in the report a piece of text that is not imported.
     mutating func skip(_ text: String, line: Int, why: Sentence) {
         if !text.trimmed.isEmpty { remark(why, isGuess: false, lines: [line], excerpts: [Self.excerpt(text)]) }
     }
 
-    /// - Parameter sentence: with one `%@`, for the lines of which it is said.
+    /// Records a guess about a line in the report; `sentence` has one `%@` for the line numbers.
     mutating func guess(_ sentence: Sentence, line: Int) { remark(sentence, isGuess: true, lines: [line], excerpts: []) }
 
     private mutating func remark(_ sentence: Sentence, isGuess: Bool, lines: [Int], excerpts: [String]) {
@@ -156,7 +156,7 @@ extension QuestionList {
         return excerpt.canBeKept ? excerpt : "…"
     }
 
-    /// Goes on with another list: a file after what was pasted.
+    /// Appends another list's questions and report, such as an uploaded file's after the pasted text's.
     mutating func append(_ other: QuestionList) {
         questions += other.questions
         pictures.merge(other.pictures) { $1 }

@@ -7,7 +7,7 @@ import Postgres
 import Tables
 import Web
 
-/// A teacher brings many questions at once, through a preview or in one step, and takes a test away as GIFT.
+/// Handles a teacher's import of many questions, with a preview or in one step, and a test's export as GIFT.
 struct QuestionListForms {
     let database: Database
 
@@ -71,7 +71,7 @@ struct QuestionListForms {
         return try await show(list, from: source, visit)
     }
 
-    /// Adds what the preview showed, once. If another list was brought since, that one is shown.
+    /// Adds the previewed questions to the test, once. If a newer import has replaced them, shows its preview.
     func confirm(_ visit: Visit) async throws -> Answer {
         let seen = try await visit.formReader()[Self.previewInputs.list]
         return try await database.transaction { tx in
@@ -114,7 +114,7 @@ struct QuestionListForms {
         return BroughtQuestions.Source(text: text, file: file?.content.isEmpty == false ? file : nil)
     }
 
-    /// What was pasted, and then the file if there is one.
+    /// Parses the pasted text and then the uploaded file, if any, into one list.
     private static func read(_ source: BroughtQuestions.Source, without unneeded: [String] = [], _ visit: Visit) async throws
         -> QuestionList
     {

@@ -3,15 +3,15 @@ import Kernel
 import Postgres
 import Web
 
-/// Where questions are pasted or loaded that a teacher has elsewhere.
+/// The page where a teacher pastes or uploads questions to import.
 struct QuestionListPage: Page {
     static let template = "quizzes/list"
     let title: String
     let section = "gradebook"
     let quiz: String
-    /// Where a program adds a list in one step.
+    /// The URL at which an API client imports questions in one step, without a preview.
     let address: String
-    /// Where the page's form goes.
+    /// The URL to which the page's form posts for a preview.
     let preview: String
     let text: Field
     let file: Field

@@ -6,13 +6,13 @@ import Tables
 struct QuestionMarkup {
     /// The pictures that came with the text, by their names.
     var files: [String: Data] = [:]
-    /// Those that the text shows; a ``marker(_:)`` stands in the place of each.
+    /// The pictures that the text shows; a ``marker(_:)`` stands in the text in place of each.
     private(set) var pictures: [Data] = []
     private(set) var guesses: [Sentence] = []
     private(set) var unused: [(text: String, why: Sentence)] = []
     private(set) var refusal: Sentence?
 
-    /// What a question may have as attached files.
+    /// The most pictures that a question may have, and the maximum size of each in bytes.
     static let (maximumPictures, maximumPictureBytes) = (10, 10 << 20)
     private static let filePrefix = "@@PLUGINFILE@@/"
     private static let markers: ClosedRange<UInt32> = 0xF800...0xF80F
@@ -21,7 +21,7 @@ struct QuestionMarkup {
 
     static func withoutMarkers(_ text: String) -> String { String(text.unicodeScalars.filter { !markers.contains($0.value) }) }
 
-    /// Takes pictures like `src="data:image/png;base64,…"` out of a text, and leaves their names.
+    /// Extracts inline pictures (`src="data:image/png;base64,…"`) as files, leaving their names in the text.
     static func withoutInlinePictures(_ text: String) -> (text: String, files: [String: Data]) {
         var (rest, kept, files): (ArraySlice<UInt8>, [UInt8], [String: Data]) = (Array(text.utf8)[...], [], [:])
         let (beginnings, quotes) = (["data:image/", "data\\:image/"].map { Array($0.utf8) }, Array("\"'".utf8))
@@ -39,7 +39,10 @@ struct QuestionMarkup {
         return files.isEmpty ? (text, [:]) : (String(decoding: kept + rest, as: UTF8.self), files)
     }
 
-    /// - Parameter format: as Moodle names it. Its automatic format may hold HTML or only speak of it, so there whole elements count.
+    /// Returns the text as plain text, and collects its pictures.
+    ///
+    /// - Parameter format: Moodle's name of the text's format. Text in the automatic format may only mention HTML, so
+    ///   it counts as HTML only if it has complete elements or entities.
     mutating func plain(_ text: String, format: String) -> String {
         if ["$$", "\\(", "\\["].contains(where: { text.contains($0) }) {
             guesses.append(Sentence("Formulas in TeX stay as they are written. Rows: %@."))
@@ -147,7 +150,7 @@ struct QuestionMarkup {
         return String("\"'".contains(quote) ? found.dropFirst().prefix { $0 != quote } : found.prefix { $0 != " " })
     }
 
-    /// `x²` and `H₂O`; where Unicode has no such signs, `x^(n+1)` and `a_n`.
+    /// Returns a superscript or subscript as plain text: `x²`, `H₂O`, or where Unicode lacks it `x^(n+1)`, `a_n`.
     private static func index(_ text: String, isRaised: Bool) -> String {
         let signs = Dictionary(zip("0123456789+-−", isRaised ? "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻" : "₀₁₂₃₄₅₆₇₈₉₊₋₋"), uniquingKeysWith: { $1 })
         if text.allSatisfy({ signs[$0] != nil }) { return String(text.compactMap { signs[$0] }) }

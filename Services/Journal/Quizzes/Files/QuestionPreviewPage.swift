@@ -6,7 +6,7 @@ import Postgres
 import Tables
 import Web
 
-/// What a list will add to a test, before it does.
+/// The preview of the questions that an import will add to a test.
 struct QuestionPreviewPage: Page {
     struct Option: Encodable, Sendable {
         let text: String
@@ -16,7 +16,7 @@ struct QuestionPreviewPage: Page {
     struct Question: FoldedRow {
         let number: Int
         let text: String
-        /// `ученик выбирает из ответов · 2 балла`.
+        /// How the question is answered, and its points: `ученик выбирает из ответов · 2 балла`.
         let detail: String
         let options: [Option]
         let pictures: [QuestionPicture]
@@ -28,14 +28,14 @@ struct QuestionPreviewPage: Page {
     let section = "gradebook"
     let name: String
     let quiz: String
-    /// Where another list is brought.
+    /// The URL of the page for importing another list.
     let another: String
-    /// The identifier of the list that waits; nil when none does.
+    /// The identifier of the import that awaits confirmation; nil when there is none.
     let list: String?
     let summary: String
-    /// Where it is added; nil while it has no questions, or a column is in doubt.
+    /// The URL that confirms the import; nil while it has no questions or a column is ambiguous.
     let confirmation: String?
-    /// Which column is to be read, for each field that several could fill.
+    /// A choice of the column to read, for each field that several columns could fill.
     let doubts: [Field]
     let columns: String
     let report: QuestionListReport?
@@ -88,7 +88,7 @@ extension QuestionPreviewPage {
     }
 }
 
-/// What of a list is not stored and what was guessed, for the partial `quizzes/report`.
+/// The report of what an import refused, skipped or guessed, for the partial template `quizzes/report`.
 struct QuestionListReport: Encodable, Sendable {
     struct Refusal: FoldedRow {
         let place: String
@@ -97,7 +97,7 @@ struct QuestionListReport: Encodable, Sendable {
         var fold: String?
     }
 
-    /// How many questions cannot be read; nil for none.
+    /// The heading with the number of unreadable questions; nil when there are none.
     let heading: String?
     let refused: [Refusal]
     let account: AccountView

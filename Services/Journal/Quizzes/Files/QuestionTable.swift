@@ -2,7 +2,8 @@ import Foundation
 import Kernel
 import Tables
 
-/// Reads a table with a row for each question: its right and wrong answers, or a column for each option and one that names the right.
+/// Parses a table with one question in each row.
+/// A row has right and wrong answers, or a column for each option and one that names the right option.
 struct QuestionTable {
     private static let rightTitles = [
         "верный ответ", "верные ответы", "правильный ответ", "правильные ответы", "ответ", "ответы", "правильный вариант", "верный вариант",
@@ -55,7 +56,7 @@ struct QuestionTable {
     private let series: [Series]
     private var list = QuestionList()
 
-    /// - Returns: nil for a text that is no table.
+    /// Parses the file's table into questions, ignoring the `unneeded` columns; nil for a text that is not a table.
     static func read(_ file: TableFile, without unneeded: [String]) throws(FileRefused) -> QuestionList? {
         func table(_ series: [Series]) throws(FileRefused) -> Table {
             let kind = TableKind("questions", fixed + series.map { .init($0.key, $0.title) }, takesEverySheet: true)
@@ -96,7 +97,7 @@ struct QuestionTable {
         return reader.finish()
     }
 
-    /// A workbook's date is read as `1945-05-09`, which no pupil would type.
+    /// Rewrites date answers as `09.05.1945`: a workbook's date is read as `1945-05-09`, which no pupil would type.
     private static func showDates(in draft: inout QuestionDraft) {
         let dated = draft.answers.indices.filter { draft.answers[$0].text.count == 10 && Day(draft.answers[$0].text) != nil }
         for place in dated { draft.answers[place].text = CellValue.day.shown(draft.answers[place].text) }
@@ -157,7 +158,7 @@ struct QuestionTable {
         return draft
     }
 
-    /// From a column for each, or from one cell; an asterisk or a plus may mark the right ones.
+    /// Returns a row's options, from a column for each or from one cell; an asterisk or a plus may mark right ones.
     private func options(_ row: Table.Row) -> [WrittenLine.Item] {
         let columns = series.filter { $0.role == .option }.enumerated().map { (label: $1.label ?? "\($0 + 1)", text: row[$1.key]) }
         let parts = Self.answers(row["options"]).flatMap { WrittenLine.parts(of: QuestionLine(number: row.line, text: $0)) }.map(\.text)
@@ -174,7 +175,7 @@ struct QuestionTable {
         return own + (isLabelled ? items : [])
     }
 
-    /// The answers of a cell: its lines, or its parts between `;` or `|`. Inside brackets, «(2; 3)» and «|x|», these signs part nothing.
+    /// Splits a cell into answers at line ends, `;` and `|`, but not inside brackets such as «(2; 3)» or «|x|».
     static func answers(_ cell: String) -> [String] {
         let bars = cell.split(separator: "|", omittingEmptySubsequences: false)
         let partsByBar = bars.allSatisfy { !$0.trimmed.isEmpty } && (bars.count % 2 == 0 || !cell.contains(where: "=+<>".contains))

@@ -1,13 +1,13 @@
 import Foundation
 import Kernel
 
-/// What one line of a teacher's own text of questions looks like.
+/// The classification of one line of a teacher's free-form text of questions.
 enum WrittenLine {
-    /// `б) Канберра`, `2. Столица…`: an option, or with a number also a question.
+    /// A labelled line such as `б) Канберра` or `2. Столица…`: an option or, if numbered, possibly a question.
     struct Item {
         /// A small letter or a number.
         let label: String
-        /// `)` or `.`.
+        /// The character after the label: `)` or `.`.
         let sign: Character
         var text: String
         /// Whether a plus, an asterisk, an exclamation mark or «(верно)» marks it as right.
@@ -17,18 +17,18 @@ enum WrittenLine {
     }
 
     case blank
-    /// `+ Париж`, `- Лион`, `= 8`.
+    /// An answer after a sign: `+ Париж`, `- Лион`, `= 8`.
     case signed(Character, String)
     case item(Item)
-    /// `Вопрос 3.`, `№ 3`, `А3.`.
+    /// A question's heading with its number and text: `Вопрос 3.`, `№ 3`, `А3.`.
     case question(Int, String)
-    /// What follows «Ответ:».
+    /// An answer line, with the text after «Ответ:».
     case key(String)
-    /// `Пояснение: …`.
+    /// An explanation of the answer: `Пояснение: …`.
     case explanation
     case text
 
-    /// Longer ones come before their beginnings.
+    /// The words that introduce an answer; a phrase comes before any word that is its prefix.
     private static let keyWords: [String] = {
         let qualified = ["правильн", "верн"].flatMap { stem in
             ["ые варианты ответов", "ые варианты ответа", "ый вариант ответа", "ые варианты", "ый вариант", "ые ответы", "ый ответ"].map {
@@ -76,7 +76,7 @@ enum WrittenLine {
         }
     }
 
-    /// `А3. Какой органоид…`, as examinations number the questions of their parts; «А3. б» is a line of their key.
+    /// Parses an exam-style heading (`А3. Какой органоид…`) into number and text; nil for a key's line like «А3. б».
     private static func numberInPart(_ text: String) -> (Int, String)? {
         let digits = text.dropFirst().prefix(2).prefix(while: \.isNumber)
         let after = text.dropFirst(digits.count + 1)
@@ -86,7 +86,7 @@ enum WrittenLine {
         return (number, after.dropFirst().trimmed)
     }
 
-    /// Whether it tells a right answer.
+    /// Whether the line states a right answer.
     var givesAnswer: Bool {
         switch self {
         case .signed(let sign, _): sign != "-"
@@ -96,7 +96,7 @@ enum WrittenLine {
         }
     }
 
-    /// What follows «Ответ:» at the beginning of a text; empty where only a space for the pupil follows.
+    /// Returns the text after a leading «Ответ:»; empty if only a blank to fill in follows, nil for any other line.
     static func key(_ text: String) -> String? {
         let isBracketed = text.first == "(" && text.last == ")" || text.first == "[" && text.last == "]"
         let text = isBracketed ? text.dropFirst().dropLast() : text.drop { $0 == "*" }
@@ -137,7 +137,7 @@ enum WrittenLine {
 
     private static func isRussianOrStop(_ character: Character) -> Bool { ("а"..."я").contains(character) || ".;".contains(character) }
 
-    /// A line as several, where options or the answer stand beside other words: `Столица? а) Сидней б) Канберра Ответ: б`.
+    /// Splits a line that holds options or the answer beside other text: `Столица? а) Сидней б) Канберра Ответ: б`.
     static func parts(of line: QuestionLine) -> [QuestionLine] {
         let text = line.text
         guard text.utf8.contains(where: { $0 == UInt8(ascii: ")") || $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: "-") || $0 == 0x80 }),

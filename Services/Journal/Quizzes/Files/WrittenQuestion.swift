@@ -2,14 +2,14 @@ import Foundation
 import Kernel
 import Tables
 
-/// The lines of one question in a teacher's own text, and what they mean together.
+/// The lines of one question in a teacher's free-form text, and their conversion to a ``QuestionDraft``.
 struct WrittenQuestion {
     typealias Item = WrittenLine.Item
 
     let line: Int
-    /// Its number in the text, and the sign behind it.
+    /// The question's number in the text, and the character after it.
     var number: (value: Int, sign: Character)?
-    /// All lines before its answers; those of a list say which.
+    /// The lines before the answers, each with the index of the list in `lists` that it belongs to, if any.
     var lines: [(text: String, list: Int?)] = []
     /// Its lettered and numbered lists. One may be its options; the others are part of its text.
     var lists: [[Item]] = []
@@ -17,7 +17,7 @@ struct WrittenQuestion {
     /// What follows «Ответ:».
     var key: String?
     var unused: [(text: String, why: Sentence)] = []
-    /// In a table: the column says that «2» is an option's text.
+    /// Whether a key such as «2» means an option's text rather than its number, as a table's column can imply.
     var prefersText = false
     /// Whether it was cut off for having too many lines.
     var isEndless = false
@@ -37,9 +37,10 @@ struct WrittenQuestion {
         return draft
     }
 
-    /// Finds the answers.
+    /// Finds the question's answers and puts them into the draft.
     ///
-    /// - Returns: the lists that have become answers, and how many lines are the question where the others have.
+    /// - Returns: the indices of the lists that became answers and, if unlabelled lines became options, how many lines
+    ///   remain as the question's text.
     private func answer(_ draft: inout QuestionDraft) -> (lists: [Int], lines: Int?) {
         let key = key ?? ""
         if signed.contains(where: { $0.sign != "-" }) || !signed.isEmpty && key.isEmpty {
@@ -84,7 +85,7 @@ struct WrittenQuestion {
         return wrong.isEmpty ? QuestionDraft.typedOrPaired(right) : right.map { QuestionDraft.Answer(text: $0) } + wrong
     }
 
-    /// The lines after the one that asks, as options, and how many lines come before them.
+    /// The lines after the question itself read as unlabelled options, and the number of lines before them.
     private var bareOptions: (asking: Int, options: [Item]) {
         let asking = (lines.firstIndex { $0.text.last == "?" || $0.text.last == ":" } ?? 0) + 1
         let options = lines.dropFirst(asking).enumerated().map { place, line in
@@ -107,20 +108,21 @@ struct WrittenQuestion {
         return list.map { ([$0], nil) } ?? ([], asking)
     }
 
-    /// Where nothing else names the answer, `4*` beside `3` and `5` does.
+    /// Marks the items with a trailing asterisk as right (`4*` beside `3` and `5`), unless all of them have one.
     private static func starred(_ items: [Item]) -> [Item] {
         let isStarred = { (item: Item) in item.text.count > 1 && item.text.last == "*" }
         guard !items.allSatisfy(isStarred) else { return items }
         return items.map { isStarred($0) ? Item(label: $0.label, sign: $0.sign, text: $0.text.dropLast().trimmed, isMarked: true) : $0 }
     }
 
-    /// Without the semicolons and the full stop that only part them in a list, and would single one out.
+    /// Returns the items' texts without the list's separators and final full stop, which would single one option out.
     private static func texts(of items: [Item]) -> [String] {
         guard items.count > 1, items.dropLast().allSatisfy({ $0.text.last == ";" || $0.text.last == "," }) else { return items.map(\.text) }
         return items.map { $0.text.last.map(";,.".contains) == true ? $0.text.dropLast().trimmed : $0.text }
     }
 
-    /// Options are shuffled and lose their letters, unless one of them speaks of the others: «верны а и б».
+    /// Returns the options' texts.
+    /// They lose their letters because options are shuffled, unless one refers to the others: «верны а и б».
     private func options(of items: [Item]) -> [String] {
         let (texts, labels) = (Self.texts(of: items), items.map(\.label))
         let refers = texts.contains { text in
@@ -131,7 +133,9 @@ struct WrittenQuestion {
         return refers && lists.count == 1 && items[0].number == nil ? zip(labels, texts).map { "\($0)) \($1)" } : texts
     }
 
-    /// - Returns: whether the items have become options. Where the answer puts them in order, they stay in the text and the order is typed.
+    /// Makes the items the draft's options, with those that the key names as right.
+    ///
+    /// - Returns: false when the key puts the items in order; they then stay in the text and the pupil types the order.
     @discardableResult
     private func choose(_ items: [Item], _ key: String, _ draft: inout QuestionDraft, prefersText: Bool = false) -> Bool {
         let texts = Self.texts(of: items)
@@ -171,7 +175,7 @@ struct WrittenQuestion {
         return true
     }
 
-    /// `Вопрос (2 балла)`.
+    /// Moves a trailing number of points, as in `Вопрос (2 балла)`, from the draft's text to its `points`.
     private func takePoints(from draft: inout QuestionDraft) {
         guard draft.text.last == ")", let open = draft.text.lastIndex(of: "(") else { return }
         let inside = draft.text[open...].dropFirst().dropLast()

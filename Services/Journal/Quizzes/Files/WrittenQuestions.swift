@@ -2,10 +2,10 @@ import Foundation
 import Kernel
 import Tables
 
-/// Finds where each question begins and ends in a teacher's own text.
+/// Splits a teacher's free-form text into questions.
 ///
-/// Its answers follow it behind `+`, `-` and `=`, or it has lettered or numbered options, of which a mark, a line «Ответ:» (Aiken's
-/// `ANSWER:`) or a key after all questions names the right ones.
+/// A question is followed by answers after `+`, `-` and `=`, or by lettered or numbered options. The right options are
+/// named by a marker, by a line «Ответ:» (Aiken's `ANSWER:`), or by a key after all questions.
 struct WrittenQuestions {
     private struct Line {
         let number: Int
@@ -19,12 +19,12 @@ struct WrittenQuestions {
         var isFirstQuestion: Bool { if case .question(1, _) = kind { true } else { item?.number == 1 } }
     }
 
-    /// Far more than any question has.
+    /// The number of lines at which a question is cut off, far more than a real question has.
     private static let maximumLines = 200
 
     private var lines: [Line] = []
     private(set) var questions: [WrittenQuestion] = []
-    /// The one to which lines are added.
+    /// The question to which lines are being added.
     private var current: WrittenQuestion?
     private var isExplaining = false
 
@@ -96,7 +96,7 @@ struct WrittenQuestions {
         finish()
     }
 
-    /// `+б) Канберра` beside `а) Сидней` is a marked option.
+    /// Reclassifies a line such as `+б) Канберра` next to `а) Сидней` as an option marked right.
     private mutating func markItems() {
         for index in Array(lines.indices) + lines.indices.reversed() {
             guard case .signed("+", let text) = lines[index].kind, var item = WrittenLine.item(text) else { continue }
@@ -107,7 +107,7 @@ struct WrittenQuestions {
         }
     }
 
-    /// «Вопрос 3» above a text is its number; above answers it is all the text there is.
+    /// Reclassifies a bare «Вопрос 3» above text as a heading; directly above answers it stays the question's text.
     private mutating func markHeadings() {
         for index in lines.indices.dropLast() where lines[index].text.utf8.count < 30 {
             guard case .text = lines[index].kind, case .text = lines[index + 1].kind,
@@ -134,7 +134,7 @@ struct WrittenQuestions {
         current = WrittenQuestion(line: line.number, number: number, lines: text.isEmpty ? [] : [(text, nil)])
     }
 
-    /// - Returns: how many lines were taken.
+    /// Consumes the line at the index, with the next one if that holds its answer; returns how many were consumed.
     private mutating func take(_ index: Int) -> Int {
         let line = lines[index]
         if let question = current, question.lines.count + question.signed.count + question.unused.count > Self.maximumLines {
@@ -226,7 +226,7 @@ struct WrittenQuestions {
         return end.map { beginsList($0) || lines[$0].isKey } ?? false
     }
 
-    /// Whether options begin here: «А. С. Пушкин» begins none, nor does the first question below a title.
+    /// Whether a list of options begins at this line; «А. С. Пушкин» or the first question below a title does not.
     private func beginsList(_ index: Int) -> Bool {
         guard let first = line(index)?.item, OptionLabel.places(first.label).contains(0) else { return false }
         let following = lines[(index + 1)...].prefix(3).prefix { !$0.isKey && !$0.isSigned }
@@ -238,7 +238,7 @@ struct WrittenQuestions {
         return !areQuestions && (line(end)?.isKey == true || lines[index..<end].contains { $0.item?.isMarked == true })
     }
 
-    /// Whether `4.` after the third option of question 3 is question 4.
+    /// Whether an ambiguous number begins the next question, such as `4.` after the third option of question 3.
     private func isNextQuestion(_ index: Int) -> Bool {
         guard let item = lines[index].item, let number = current?.number, item.number == number.value + 1, item.sign == number.sign,
             line(index + 1)?.item.map({ Self.follows($0, item) }) != true

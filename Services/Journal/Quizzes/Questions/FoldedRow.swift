@@ -1,10 +1,10 @@
 import Web
 
-/// A row of a list that a page shows the beginning of, while its JSON stays one whole list.
+/// A row of a list whose tail is collapsed on the page, while the JSON keeps one whole list.
 ///
-/// Its template closes the list before the row that has a `fold`, and goes on inside a `<details>`.
+/// The template closes the list before the row that has a `fold`, and continues inside a `<details>`.
 protocol FoldedRow: Encodable, Sendable {
-    /// In the first of the folded rows: the words that open them.
+    /// The label that expands the collapsed rows; set only on the first of them.
     var fold: String? { get set }
 }
 

@@ -4,7 +4,7 @@ import Foundation
 enum PictureType: String {
     case png, jpeg, gif, webp
 
-    /// By the first bytes, whatever the file is called.
+    /// Detects the type from the content's first bytes, regardless of the file's name; nil for any other type.
     init?(of content: Data) {
         switch content.prefix(4) {
         case Data([0x89, 0x50, 0x4E, 0x47]): self = .png

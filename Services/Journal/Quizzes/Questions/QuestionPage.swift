@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One question of a test: its words, its answers, and which of them are right.
+/// The editor of one question of a test: its text, its answers, and which of them are right.
 struct QuestionPage: Page {
     struct Answer: Encodable, Sendable, Equatable {
         let number: Int
@@ -32,9 +32,9 @@ struct QuestionPage: Page {
     let wrongAnswers: String?
     let removal: Confirmation?
     let isMatching: Bool
-    /// The same form for pairs, or for the other kinds.
+    /// The URL that switches this form between a matching question and the other kinds.
     let otherKind: String
-    /// The rows of `answers` that are drawn at once, and the empty ones after them.
+    /// The rows of `answers` that are shown at once; the remaining empty rows are in `spareAnswers`.
     let firstAnswers: [Answer]
     let spareAnswers: [Answer]
     let isPartial: Bool
@@ -98,7 +98,7 @@ extension QuestionPage {
         }
     }
 
-    /// The one that the path names; nil for a new one.
+    /// Returns the question in the request's path; nil when the path names none, as for a new question.
     static func question(of quiz: Quiz, _ visit: Visit, in transaction: borrowing Transaction) throws -> QuizQuestion? {
         guard (try? visit.parameter("question")) != nil else { return nil }
         let id = try visit.uuid("question")

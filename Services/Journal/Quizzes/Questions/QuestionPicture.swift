@@ -8,7 +8,7 @@ import Web
 struct QuestionPicture: Encodable, Sendable, Equatable {
     let id: String
     let address: String
-    /// `Рис. 1`.
+    /// The numbered caption: `Рис. 1`.
     let caption: String
 
     static func all(_ files: [AttachedFile]?, _ visit: Visit, address: (UUID) -> String) -> [QuestionPicture] {
@@ -21,7 +21,7 @@ struct QuestionPicture: Encodable, Sendable, Equatable {
         all(files[question], visit) { Routes.address("/journal/quizzes/{quiz}/questions/{question}/files/{file}", quiz, question, $0) }
     }
 
-    /// Takes off and adds what the editor's form says. A picture that the question has already is not added again.
+    /// Removes and adds a question's pictures as the editor's form asks, skipping those that it already has.
     static func change(on question: UUID, _ reader: FormReader, in tx: borrowing Transaction) throws {
         let inputs = QuizForms.question
         let (files, removed) = try reader.read(inputs.pictures, inputs.removedPictures)
@@ -35,7 +35,7 @@ struct QuestionPicture: Encodable, Sendable, Equatable {
             files.filter { !known.contains($0.content) }, from: inputs.pictures.name, on: question, for: reader.visit, in: tx)
     }
 
-    /// A picture for the teacher who made the test: of one of its questions, or of one in the preview of a list.
+    /// Serves a picture to the test's author, from one of its questions or from an import's preview.
     static func showToTeacher(_ visit: Visit, _ database: Database) async throws -> Answer {
         let question = try visit.uuid("question")
         return try await database.read { tx in
@@ -47,7 +47,7 @@ struct QuestionPicture: Encodable, Sendable, Equatable {
         }
     }
 
-    /// A picture for a pupil, while the page of his attempt shows its question.
+    /// Serves a picture to a pupil, but only while his attempt's page shows its question.
     static func showToPupil(_ visit: Visit, _ database: Database) async throws -> Answer {
         let question = try visit.uuid("question")
         return try await database.read { tx in

@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// A test that a teacher has made, and how it is taken (TS-03).
+/// A test that a teacher has made, with the rules for taking it (TS-03).
 struct Quiz: Sendable, Equatable {
     let id: UUID
     var title: String
     /// How many of its questions each pupil gets; nil for all.
     var asked: Int?
     var attempts = 1
-    /// How long one attempt lasts; nil for no limit.
+    /// The time limit of one attempt in minutes; nil for no limit.
     var minutes: Int?
     let teacher: UUID
     var steps = MarkSteps.usual
@@ -24,7 +24,7 @@ struct Quiz: Sendable, Equatable {
             as: Quiz.self)
     }
 
-    /// What somebody has made, the newest first.
+    /// Returns the tests that the teacher has made, newest first.
     static func of(_ teacher: UUID, in transaction: borrowing Transaction) throws -> [Quiz] {
         try found("made_by = \(teacher)", in: transaction)
     }
@@ -33,7 +33,7 @@ struct Quiz: Sendable, Equatable {
         Dictionary(try found("id = any(\(ids))", in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
     }
 
-    /// The one that a path names; whoever did not make it finds none.
+    /// Returns the test in the request's path; throws `notFound` unless the user is its author.
     static func named(_ visit: Visit, in transaction: borrowing Transaction) throws -> Quiz {
         let id = try visit.uuid("quiz")
         guard let quiz = try all([id], in: transaction)[id], quiz.teacher == visit.viewer.personID else { throw Problem.notFound }
@@ -49,7 +49,7 @@ struct Quiz: Sendable, Equatable {
 
     var address: String { Routes.address("/journal/quizzes/{quiz}", id) }
 
-    /// `10 вопросов · 2 попытки · 20 минут`.
+    /// Returns the test's rules as text: `10 вопросов · 2 попытки · 20 минут`.
     func rules(questions: Int, _ visit: Visit) -> String {
         [
             visit.trn(min(asked ?? questions, questions), "%d question", "%d questions"), visit.trn(attempts, "%d attempt", "%d attempts"),
@@ -66,17 +66,17 @@ extension Quiz: Record {
     }
 }
 
-/// From how many per cent of a test's points on a 5, a 4 and a 3 are proposed.
+/// The minimum percentages of a test's points for which the marks 5, 4 and 3 are proposed.
 struct MarkSteps: Sendable, Equatable {
     let percents: [Int]
 
-    /// Those of any work that is given points.
+    /// The default thresholds, the same as for any work scored in points.
     static let usual = MarkSteps(unchecked: WorkPoints.steps.map(\.from))
     static let marks = WorkPoints.steps.map(\.mark)
 
     private init(unchecked percents: [Int]) { self.percents = percents }
 
-    /// Nil unless there is a step for each mark, each lower than the one before.
+    /// Fails unless there is one threshold from 1 to 100 for each mark, each lower than the one before.
     init?(_ percents: [Int]) {
         guard percents.count == Self.marks.count, zip([101] + percents, percents + [0]).allSatisfy({ $0 > $1 }) else { return nil }
         self.percents = percents
@@ -86,7 +86,7 @@ struct MarkSteps: Sendable, Equatable {
         zip(Self.marks, percents).first { reached.hundredths >= $1 * maximum }?.0 ?? "2"
     }
 
-    /// `5 от 86 %, 4 от 71 %, 3 от 51 %`.
+    /// Returns the thresholds as text: `5 от 86 %, 4 от 71 %, 3 от 51 %`.
     func text(_ visit: Visit) -> String {
         zip(Self.marks, percents).map { visit.tr("%@ from %@", $0, "\($1)\u{A0}%") }.joined(separator: ", ")
     }

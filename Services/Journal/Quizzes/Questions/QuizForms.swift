@@ -46,7 +46,7 @@ struct QuizForms {
         return .seeOther(Routes.address("/journal/quizzes/{quiz}", quizID, query: ["saved": 1]))
     }
 
-    /// Nil where the form has no steps, or wrong ones.
+    /// Reads the marks' thresholds from the form; nil when it has none or they do not descend.
     private static func readSteps(_ reader: FormReader, noting errors: inout FieldErrors) -> MarkSteps? {
         let inputs = MarkSteps.marks.map { quiz.step.row($0) }
         guard inputs.contains(where: { reader.has($0) }) else { return nil }

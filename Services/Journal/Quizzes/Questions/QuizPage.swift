@@ -4,12 +4,12 @@ import Kernel
 import Postgres
 import Web
 
-/// One test, as its teacher makes it: its questions, how it is taken, and to whom it was given (TS-03).
+/// The teacher's page of one test: its questions, its rules, and the groups to which it is assigned (TS-03).
 struct QuizPage: Page {
     struct Question: FoldedRow, Equatable {
         let number: Int
         let text: String
-        /// `верно: лист · 2 балла`.
+        /// The right answer and the points: `верно: лист · 2 балла`.
         let detail: String
         let address: String
         var fold: String?
@@ -27,18 +27,18 @@ struct QuizPage: Page {
     let fields: [Field]
     let saved: String?
     let steps: [Field]
-    /// `5 от 86 %, 4 от 71 %, 3 от 51 %`.
+    /// The marks' thresholds as text: `5 от 86 %, 4 от 71 %, 3 от 51 %`.
     let scale: String
-    /// Whether the form of its rules has come back with errors.
+    /// Whether the form of the test's rules has validation errors.
     let isRefused: Bool
     let gift: String
-    /// What was not used of the list that has just been added, and what was guessed.
+    /// The report of what the import just added has refused, skipped or guessed.
     let brought: QuestionListReport?
 }
 
 extension QuizPage {
     static let given = Input.tick("given", value: "1")
-    /// The list that has just been added.
+    /// The query parameter with the identifier of the import that was just added.
     static let list = Input.identifier("list")
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {

@@ -2,14 +2,14 @@ import Foundation
 import Kernel
 import Tables
 
-/// What the options of a question must be like, whether they come from the editor or from a file.
+/// The validation of a question's options, shared by the editor and the import.
 extension QuizQuestion {
-    /// Fills in what follows from the options, and drops what means nothing for the kind.
+    /// Validates and normalizes the options: fills in derived values and drops those that the kind does not use.
     ///
     /// - Parameters:
-    ///   - isPartial: whether some of several right answers earn some of the points, even where no weight is given.
+    ///   - isPartial: whether some of several right answers earn partial points, even where no weight is given.
     ///   - known: the question before this change.
-    /// - Returns: why it cannot be asked; nil for a sound one.
+    /// - Returns: why the question is invalid; nil for a valid one.
     mutating func settle(isPartial: Bool = false, after known: QuizQuestion? = nil) -> Sentence? {
         for place in options.indices {
             if kind != .typed { options[place].tolerance = nil }
@@ -30,7 +30,7 @@ extension QuizQuestion {
         hasSeveralRight && options.allSatisfy { $0.weight == Self.rounded(($0.isRight ? 100 : -100) / Double(right.count)) }
     }
 
-    /// Reads per cent: `50`, `-33,3 %`.
+    /// Parses a percentage such as `50` or `-33,3 %`; nil unless it is a number from −100 to 100.
     static func weight(written: String) -> Double? {
         guard let number = TypedAnswer(written.filter { $0 != "%" }).number, (-100...100).contains(number) else { return nil }
         return Double(number.description).map(rounded)
@@ -38,7 +38,7 @@ extension QuizQuestion {
 
     static func text(ofWeight weight: Double) -> String { (Decimal(Int((weight * 100_000).rounded())) / 100_000).withComma }
 
-    /// To five places, as GIFT writes thirds.
+    /// Rounds a weight to five decimal places, as GIFT writes thirds.
     static func rounded(_ weight: Double) -> Double { (weight * 100_000).rounded() / 100_000 }
 
     private mutating func settleOne() -> Sentence? {
@@ -103,7 +103,7 @@ extension QuizQuestion {
 // MARK: - In words
 
 extension QuizQuestion {
-    /// What somebody answered, in words; nil for nothing.
+    /// Returns a pupil's answer as text; nil when he gave none.
     func said(_ answer: QuizAnswer?) -> String? {
         guard let answer, !answer.isEmpty else { return nil }
         switch kind {
@@ -113,7 +113,7 @@ extension QuizQuestion {
         }
     }
 
-    /// Every answer that earns points.
+    /// All answers that earn points, as text joined by semicolons.
     var rightWords: String {
         let earning = kind == .matching ? pairs : options.filter { kind == .typed || $0.isRight || $0.weight ?? 0 > 0 }
         return earning.map(\.words).joined(separator: "; ")
@@ -121,7 +121,7 @@ extension QuizQuestion {
 }
 
 extension QuizQuestion.Option {
-    /// `3,14 ± 0,01`, `Сидней (25 %)`, `Италия → Рим`.
+    /// The option as text with its tolerance, weight or match: `3,14 ± 0,01`, `Сидней (25 %)`, `Италия → Рим`.
     var words: String {
         let percent = weight.map { "(\(QuizQuestion.text(ofWeight: ($0 * 10).rounded() / 10))\u{A0}%)" }
         return [text.isEmpty ? nil : text, match.map { "→ \($0.text)" }, tolerance.map { "± \($0)" }, percent].compactMap(\.self)

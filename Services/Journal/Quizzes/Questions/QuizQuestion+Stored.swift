@@ -7,17 +7,17 @@ extension QuizQuestion {
             "select id, kind, body, options, points, ended from quiz_question where \(condition) order by place, id", as: QuizQuestion.self)
     }
 
-    /// Those of a test, in their order.
+    /// Returns a test's current questions, in order.
     static func of(_ quiz: UUID, in transaction: borrowing Transaction) throws -> [QuizQuestion] {
         try found("quiz_id = \(quiz) and not ended", in: transaction)
     }
 
-    /// Those that somebody was asked, the ones that were taken out since among them.
+    /// Returns the questions with these identifiers, including ones since removed from their test.
     static func all(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [QuizQuestion] {
         try found("id = any(\(ids))", in: transaction)
     }
 
-    /// How many questions tests have, by test.
+    /// Returns the number of current questions of each test.
     static func counts(of quizzes: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Int] {
         guard !quizzes.isEmpty else { return [:] }
         let counts = try transaction.rows(
@@ -26,7 +26,7 @@ extension QuizQuestion {
         return Dictionary(counts, uniquingKeysWith: { $1 })
     }
 
-    /// Writes new questions down after the others. Those that are there stay as they are: pupils may have answered them.
+    /// Appends new questions to a test. Questions already stored stay unchanged, since pupils may have answered them.
     static func append(_ questions: [QuizQuestion], to quiz: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -38,7 +38,7 @@ extension QuizQuestion {
             """)
     }
 
-    /// Writes it down, a new one after the others; saved once more it is the same.
+    /// Updates the question, or appends it to the test if it is new; saving it twice changes nothing.
     func save(in quiz: UUID, _ transaction: borrowing Transaction) throws {
         try transaction.execute(
             """

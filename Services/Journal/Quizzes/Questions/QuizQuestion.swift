@@ -1,16 +1,16 @@
 import Foundation
 import Kernel
 
-/// A question of a test, and what an answer to it is worth.
+/// A question of a test, with the scoring of answers to it.
 struct QuizQuestion: Codable, Sendable, Equatable {
     enum Kind: String, Codable, Sendable, CaseIterable {
         /// One of its options is right, or several are.
         case choice
         /// A word or a number that is typed.
         case typed
-        /// What the teacher reads himself.
+        /// A free-form answer that the teacher scores.
         case essay
-        /// For each option its match is chosen.
+        /// The pupil chooses a match for each option.
         case matching
     }
 
@@ -20,11 +20,11 @@ struct QuizQuestion: Codable, Sendable, Equatable {
         var text: String
         /// For a typed question every option is an accepted answer, and so is right.
         var isRight: Bool
-        /// The per cent of the question's points that it earns, or costs; nil for all or nothing.
+        /// The percentage of the question's points that this option earns or costs; nil for all or nothing.
         var weight: Double?
-        /// How far a typed number may lie from it, as written: `0,01`.
+        /// How far a typed number may differ from this answer, as text: `0,01`.
         var tolerance: String?
-        /// What belongs to it in a matching question. One without a text of its own is a spare match.
+        /// The right side of the option's pair in a matching question; a distractor if the option's text is empty.
         var match: Match?
 
         static let ids = 1...999_999
@@ -51,7 +51,7 @@ struct QuizQuestion: Codable, Sendable, Equatable {
     var points: Int
     var ended = false
 
-    /// How long texts can be, in characters.
+    /// The maximum lengths of a question, an option and a pupil's answer, in characters.
     static let (maximumTextLength, maximumOptionLength, maximumAnswerLength) = (2000, 300, 4000)
     static let maximumOptions = 8
     static let maximumPoints = 100
@@ -62,19 +62,19 @@ struct QuizQuestion: Codable, Sendable, Equatable {
     /// The options of a matching question that are to be given a match.
     var pairs: [Option] { options.filter { $0.match != nil && !$0.text.isEmpty } }
 
-    /// What can be chosen for them, each once.
+    /// The distinct matches that a pupil can choose from in a matching question.
     var matches: [Match] {
         var seen: Set<Int> = []
         return options.compactMap(\.match).filter { seen.insert($0.id).inserted }
     }
 
-    /// The number that stands for an option with a match, in a form and in ``QuizAnswer/chosen``.
+    /// Returns the number that encodes an option with a match, in a form and in ``QuizAnswer/chosen``.
     static func pair(_ option: Option, _ match: Match) -> Int { option.id * (Option.ids.upperBound + 1) + match.id }
 
-    /// The match that an answer gives an option.
+    /// Returns the match that the pupil chose for an option; nil if he chose none.
     func match(of option: Option, among chosen: [Int]) -> Match? { matches.first { chosen.contains(Self.pair(option, $0)) } }
 
-    /// What can be meant of the numbers that a form has sent.
+    /// Filters the numbers that a form sent down to a valid choice of this question's options or pairs.
     func choice(among sent: [Int]) -> [Int] {
         switch kind {
         case .choice: Array(options.map(\.id).filter(sent.contains).sorted().prefix(hasSeveralRight ? options.count : 1))
@@ -83,13 +83,13 @@ struct QuizQuestion: Codable, Sendable, Equatable {
         }
     }
 
-    /// What an answer is worth; nil while the teacher has to read it.
+    /// Returns an answer's points, the teacher's if he gave any; nil for an essay that he has yet to score.
     func points(for answer: QuizAnswer?) -> QuizPoints? {
         if let given = answer?.given { return QuizPoints(min(given, points)) }
         return automaticPoints(for: answer)
     }
 
-    /// What an answer is worth without the teacher's word.
+    /// Returns an answer's automatic points, ignoring the teacher's; nil for an essay that was answered.
     func automaticPoints(for answer: QuizAnswer?) -> QuizPoints? {
         guard let answer, !answer.isEmpty else { return QuizPoints(0) }
         return percent(for: answer).map { QuizPoints(hundredths: Int((min(max($0, 0), 100) * Double(points)).rounded())) }
@@ -121,22 +121,22 @@ extension QuizQuestion.Option {
     }
 }
 
-/// Points with their parts, exact to a hundredth.
+/// A number of points that may be fractional, exact to a hundredth.
 struct QuizPoints: Sendable, Equatable, CustomStringConvertible {
     let hundredths: Int
 
     init(hundredths: Int) { self.hundredths = hundredths }
     init(_ whole: Int) { hundredths = whole * 100 }
 
-    /// Nil where it has a part of a point.
+    /// The points as a whole number; nil when they are fractional.
     var whole: Int? { hundredths % 100 == 0 ? hundredths / 100 : nil }
 
-    /// `2`, `0,5`, `1,33`.
+    /// The points with a decimal comma: `2`, `0,5`, `1,33`.
     var description: String { (Decimal(hundredths) / 100).withComma }
 }
 
 extension Decimal {
-    /// As it is written at school: `3,14`.
+    /// The number with a decimal comma, as Russian schools write it: `3,14`.
     var withComma: String { description.replacing(".", with: ",") }
 }
 

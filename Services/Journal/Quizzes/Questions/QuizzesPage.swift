@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The tests of a teacher: those that pupils take or have taken, and all that he has made.
+/// A teacher's list of tests: his assignments to pupils, and all tests that he has made.
 struct QuizzesPage: Page {
     struct Row: FoldedRow, Equatable {
         let title: String
@@ -26,15 +26,15 @@ struct QuizzesPage: Page {
 }
 
 extension QuizzesPage {
-    /// How many of those that are over are still listed.
+    /// How many of the latest assignments are listed.
     private static let maximumListed = 30
 
     private struct Reading {
         let quizzes: [Quiz]
         let given: [AssignedQuiz]
-        /// By test.
+        /// The number of questions, keyed by test.
         let questionCounts: [UUID: Int]
-        /// In the order of `given`.
+        /// The group's title for each assignment, in the order of `given`.
         let groupTitles: [String]
         /// How many pupils have finished, by assigned test.
         let handedIn: [UUID: Int]

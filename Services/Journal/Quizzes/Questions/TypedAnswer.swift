@@ -11,7 +11,7 @@ import Kernel
 /// | spaces around signs and units, and between thousands | a space between words or numbers: `не был`, `1 1/2` |
 /// | `3,50` and `3.5`; `½` and `1/2`; `x²` and `x^2`; `×` and `*`; `H₂O` and `H2O` | `1,5` and `1, 5`; `10²` and `102`; `1/2` and `0,5` |
 struct TypedAnswer: Sendable {
-    /// In one spelling, with the case as it was typed.
+    /// The answer in normalized spelling, with the case as it was typed.
     private let characters: [Character]
     /// Which of its Russian vowels are marked as stressed, counted from 1.
     private let stresses: Set<Int>
@@ -32,7 +32,7 @@ struct TypedAnswer: Sendable {
         (stresses.isEmpty || stresses == typed.stresses) && characters.elementsEqual(typed.characters, by: Self.readAlike)
     }
 
-    /// Its value where it is one decimal number and nothing else.
+    /// The answer's value if it is a single decimal number; otherwise nil.
     var number: Decimal? {
         let digits = characters.first == "-" || characters.first == "+" ? characters.dropFirst() : characters[...]
         let parts = digits.split(separator: ",", omittingEmptySubsequences: false)
@@ -65,7 +65,7 @@ extension TypedAnswer {
         "аеёиоуыэюяАЕЁИОУЫЭЮЯ".contains(unstressed(character))
     }
 
-    /// A stress is an accent, or the only capital inside a word of several syllables.
+    /// Returns the positions of stressed vowels, marked by an accent or by the only capital inside a longer word.
     private static func stresses(in text: [Character]) -> Set<Int> {
         var (found, vowels): (Set<Int>, Int) = ([], 0)
         for word in text.split(whereSeparator: { !$0.isLetter }) {
@@ -115,7 +115,9 @@ extension TypedAnswer {
 extension TypedAnswer {
     private static func isDigit(_ character: Character?) -> Bool { character.map { $0.isASCII && $0.isNumber } ?? false }
 
-    /// Spells each number one way, parts the numbers of a list by semicolons, and keeps a space only between words and before a fraction.
+    /// Normalizes numbers and spaces.
+    /// Each number gets one spelling, listed numbers are separated by semicolons, and a space stays only between words
+    /// and before a fraction.
     private static func withPlainNumbers(_ text: [Character]) -> String {
         var (plain, rest) = ("", text[...])
         while let next = rest.first {
@@ -135,7 +137,8 @@ extension TypedAnswer {
         return plain
     }
 
-    /// Takes one number off the front: `1 000`, `03.50`. Several points or commas make a date or a list, whose digits stay as they are.
+    /// Removes one number such as `1 000` or `03.50` from the front of `rest` and returns it normalized.
+    /// Several points or commas mean a date or a list, whose digits stay as they are.
     private static func number(from rest: inout ArraySlice<Character>, mayHaveThousands: Bool) -> String {
         var whole = String(rest.prefix(while: isDigit))
         rest.removeFirst(whole.count)
