@@ -5,26 +5,26 @@ import Kernel
 import Postgres
 import Web
 
-/// An organisation's applications: who wants to come, and whom it enrols itself (SE-01, SE-11).
+/// An organisation's page of pending applications, with a form to enrol a child itself (SE-01, SE-11).
 struct ApplicationDeskPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
-        /// As the family gave it.
+        /// The child's full name as the family entered it.
         let name: String
-        /// The child's number; empty while he has none.
+        /// The number of the child's certificate; empty while he has none.
         let certificate: String
         let age: String
         let group: String
         let filed: String
         let deadline: Tag
-        /// The family's data for applications (ID-39).
+        /// The personal data that the guardian shared with the application (ID-39).
         let lines: [DataLine]
-        /// Nobody can be enrolled without an activated certificate.
+        /// The warning that the child's certificate is not activated, which prevents enrolment; nil when it is.
         let inactive: Tag?
         let confirmation: String
         let rejection: String
         let reason: Field
-        /// Whether the reason has to be written once more.
+        /// Whether the rejection form is shown expanded, because its reason failed validation.
         let isOpen: Bool
     }
 
@@ -41,7 +41,7 @@ struct ApplicationDeskPage: Page {
     let title: String
     let section: String
     let name: String
-    /// The reader's organisations, where he has several.
+    /// Links to the user's organisations; nil when he has only one.
     let organisations: LinkRow?
     let tabs: LinkRow
     let done: String?
@@ -49,29 +49,30 @@ struct ApplicationDeskPage: Page {
     let hasRows: Bool
     let pager: Pager?
     let held: [Held]
-    /// Where all contracts are, when not all that wait are shown here.
+    /// The URL of the list of all contracts; nil when `held` shows every pending one.
     let moreHeld: String?
-    /// Where a child is enrolled on the organisation's own initiative.
+    /// The URL of the form by which the organisation enrols a child on its own initiative.
     let address: String
-    /// Nil when no group takes anybody.
+    /// The choice of a group in the enrolment form; nil when no group is open.
     let group: Field?
     let hasGroup: Bool
-    /// Whether the form of an enrolment has come back refused, and so stands unfolded.
+    /// Whether the enrolment form has validation errors, and so is shown expanded.
     let isEnrolling: Bool
     let fields: [Field]
 }
 
 extension ApplicationDeskPage {
     static let page = Input.whole("page", in: 1...100_000)
-    /// How many applications a page shows, and how many contracts that wait. Programs get all applications unless they ask for a page.
+    /// How many applications, and how many pending contracts, a page shows.
+    /// JSON clients get all applications unless they ask for a page.
     private static let pageSize = 30
-    /// For how many days a contract that got no money stays on the page.
+    /// For how many days a contract whose funding failed stays on the page.
     private static let remembered = 7
 
     private struct Reading {
         let school: SchoolRecord
         let organisations: [SchoolRecord]
-        /// How many wait on all pages.
+        /// The number of pending applications on all pages.
         let count: Int
         let page: Int
         let applications: [StudyApplication]
@@ -81,7 +82,7 @@ extension ApplicationDeskPage {
         let held: [StudyContract]
     }
 
-    /// Where the reader decides about applications; first those that have programmes.
+    /// Returns the organisations whose applications the user decides; if some have programmes, only those.
     static func organisations(of visit: Visit, in transaction: borrowing Transaction) throws -> [SchoolRecord] {
         let schools = try Directory.schools(of: visit.viewer, .manageGroups, in: transaction)
         guard schools.count > 1 else { return schools }
@@ -184,11 +185,11 @@ extension ApplicationDeskPage {
     }
 }
 
-/// From an organisation's applications to its contracts and back, and on to its monthly register in Ledger.
+/// The tabs that link an organisation's applications, its contracts, and its monthly register in Ledger.
 enum OrganisationTabs {
     case applications, contracts
 
-    /// The menu's item under which these pages stand. A school with classes reaches them from its groups.
+    /// Returns the menu item to highlight on these pages; a school with classes reaches them from «groups».
     static func section(_ visit: Visit) -> String { visit.sections.contains("applications") ? "applications" : "groups" }
 
     static func row(_ school: UUID, current: OrganisationTabs, _ visit: Visit) -> LinkRow {

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One application of a family: what became of it, and how it is withdrawn (SE-12).
+/// A family's page of one application: its state, and a button to withdraw it (SE-12).
 struct ApplicationPage: Page {
     static let template = "contracts/application"
     let title: String
@@ -22,12 +22,12 @@ struct ApplicationPage: Page {
     let days: String
     let certificate: String
     let filed: String
-    /// The deadline, the parents' part that was agreed to, and the reader's own data that went with it.
+    /// The deadline for an answer, the agreed parents' part, and the personal data that the user sent with it.
     let lines: [DataLine]
-    /// Where the contract of a confirmed one is read.
+    /// The URL of the contract; nil until the application is confirmed.
     let contract: String?
     let withdrawal: Confirmation?
-    /// Where the certificate is activated, as long as that keeps the organisation from enrolling the child.
+    /// The URL for activating the certificate; set only while an inactive certificate blocks the enrolment.
     let activation: String?
 }
 

@@ -6,13 +6,13 @@ import Web
 
 /// A programme's group with the facts that decide whether a family can apply for it.
 struct AppliedGroup: Sendable, Equatable {
-    /// Why nobody can apply for a child, or not for this one.
+    /// Why an application to the group is refused, for any child or for this one.
     enum Refusal: Equatable {
         case closed
         case over
-        /// Nobody knows yet when it has lessons.
+        /// The group has no timetable yet.
         case noTimes
-        /// How old the child is on the first day of study.
+        /// The child's age on the first day of study, given here, is outside the programme's range.
         case age(Int)
     }
 
@@ -26,18 +26,18 @@ struct AppliedGroup: Sendable, Equatable {
     /// The organisation's time zone, which decides what day it is.
     private(set) var zone: SchoolZone
     let ages: ClosedRange<Int>
-    /// `free`, `paid` or `certificate`.
+    /// How the programme is paid for: `free`, `paid` or `certificate`.
     let payment: String
-    /// Whether families find it.
+    /// Whether the programme is published and its organisation is open, so that families can find it.
     let isPublished: Bool
     let isOpen: Bool
     let times: [ProgrammeGroup.Time]
     let starts: Day
     let ends: Day
     let places: Int
-    /// For the whole period.
+    /// The price of the whole period of study.
     let price: Money
-    /// The word of its ``Programme/Direction``.
+    /// The raw value of the programme's ``Programme/Direction``.
     let direction: String
     /// Academic hours of the whole period.
     let hours: Int
@@ -85,7 +85,7 @@ struct AppliedGroup: Sendable, Equatable {
         return groups
     }
 
-    /// By their identifiers.
+    /// Returns the groups with these identifiers, keyed by identifier.
     static func all(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID: AppliedGroup] {
         guard !ids.isEmpty else { return [:] }
         return Dictionary(
@@ -107,10 +107,10 @@ struct AppliedGroup: Sendable, Equatable {
 
     func today(at now: Date) -> Day { zone.day(of: now) }
 
-    /// The first day on which somebody who applies today can learn there.
+    /// Returns the first day of study for a child who applies today.
     func firstDay(on today: Day) -> Day { max(starts, today) }
 
-    /// What stands in the way of an application for a child born on a day; nil when nothing does.
+    /// Returns why an application for a child with this birthday is refused; nil when it is allowed.
     func refusal(born: Day, on today: Day) -> Refusal? {
         if !isPublished || !isOpen { return .closed }
         if today > ends { return .over }

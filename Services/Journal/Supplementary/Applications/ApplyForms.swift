@@ -5,20 +5,22 @@ import Messaging
 import Postgres
 import Web
 
-/// What a family does about applications: it files them and withdraws them.
+/// Handles the forms by which a family files and withdraws applications.
 struct ApplyForms {
-    /// For whom and where, in the form and in the address of its page.
+    /// The child and the group of an application, as form fields and as query parameters of its page.
     struct Fields: Inputs {
         let child = Input.identifier("child")
         let group = Input.identifier("group", .tr("Group"))
     }
 
     static let inputs = Fields()
-    /// The parents' part that the page showed for a group. Without it the family has agreed to none, and is asked later.
+    /// The parents' part of the price that the page showed for a group, which the family agrees to by applying.
+    /// Without it the family has agreed to nothing and is asked later.
     static let agreed = Input.sum("agreed-{row}", in: Money.zero...Money.mostWritten).optional
-    /// Sent by a page that has shown the guardian's data for applications. Without it the organisation reads none of them (ID-39).
+    /// The flag that the page showed the guardian's personal data; without it the organisation sees none (ID-39).
     static let withData = Input.tick("with-data")
-    /// Never the child's number: where he has none, it is a request to the keeper of the register (CE-3).
+    /// A typed certificate number, never stored as the child's own.
+    /// If he has none, it becomes a request to the register keeper (CE-3).
     static let number = GivenChild.inputs.certificate.optional
     let database: Database
     let outbox: Outbox

@@ -11,34 +11,34 @@ struct ApplyPage: Page {
     let title: String
     let section = "contracts"
     let programme: String
-    /// Where the programme is described.
+    /// The URL of the programme's page.
     let description: String
     let organisation: String
-    /// Children of the family, where there are several.
+    /// Links to the family's children; nil when there is only one.
     let siblings: LinkRow?
     let child: String
     let name: String
     let accent: String
     let address: String
-    /// Where he can learn; nil when no group takes applications.
+    /// The choice of a group; nil when no group takes applications.
     let group: Field?
     let hasGroup: Bool
-    /// The number, the name and the day of birth.
+    /// The fields for the child's certificate number, name and birthday.
     let fields: [Field]
-    /// Those of them that a family fills in: a child's number is not typed once he has one.
+    /// The `fields` that the family fills in: the number is left out once the child has one.
     let asked: [Field]
     let number: String?
-    /// What each group costs, where a certificate pays.
+    /// The price quote for each group that a certificate pays for.
     let quotes: [QuoteBlock]
-    /// Whether a parents' part is shown, to which applying agrees.
+    /// Whether a quote shows a parents' part, which the family agrees to by applying.
     let agrees: Bool
-    /// Says so when the child has all the programmes that the budget pays (SE-02).
+    /// The warning that the child already has as many free programmes as the budget pays for (SE-02); else nil.
     let limit: String?
-    /// The data for applications that go with it (ID-39).
+    /// The guardian's personal data that will be sent with the application (ID-39).
     let lines: [DataLine]
-    /// Where they are filled in.
+    /// The URL of the child's certificate page, where the guardian fills in the personal data.
     let certificateAddress: String
-    /// Where the certificate is activated; nil when it is.
+    /// The URL for activating the certificate; nil when it is active.
     let activation: String?
     let mean: MeanRating?
 }
@@ -120,7 +120,7 @@ extension ApplyPage {
         mean = read.mean
     }
 
-    /// Whether the child has as many free programmes as the budget pays, even when the last group of this one begins.
+    /// Whether the child is at the limit of free programmes even during the term of this programme's last open group.
     private static func isAtLimit(
         _ child: UUID, _ certificate: CertificateCopy, _ groups: [AppliedGroup], _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> Bool {

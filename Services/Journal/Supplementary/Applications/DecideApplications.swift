@@ -6,8 +6,8 @@ import Messaging
 import Postgres
 import Web
 
-/// What an organisation does about applications: it confirms them, rejects them, and enrols on its own initiative as far as the family
-/// allows (SE-01, SE-11).
+/// Handles an organisation's decisions: confirming and rejecting applications, and enrolling a child itself.
+/// It may enrol on its own initiative only as far as the family allows (SE-01, SE-11).
 struct DecideApplications {
     /// The fields for enrolling a child whose parent is present.
     struct Enrolment: Inputs {
@@ -21,13 +21,14 @@ struct DecideApplications {
     }
 
     static let enrolment = Enrolment()
-    /// What a family reads about a refusal.
+    /// The reason for a rejection, which the family reads.
     static let reason = Input.line("reason", maximumLength: StudyApplication.maximumReasonLength).ifEmpty(.tr("Write at least a word."))
 
     let database: Database
     let outbox: Outbox
 
-    /// An application whose place is held is confirmed too, and programs read it so.
+    /// Redirects to the applications page with the outcome.
+    /// A held place is reported as `done=confirmed&detail=held`, so that API clients see it as confirmed.
     private static func desk(_ school: UUID, _ done: String) -> Answer {
         let isHeld = done == ContractWords.Outcome.held.rawValue
         return .seeOther(
@@ -36,7 +37,8 @@ struct DecideApplications {
                 query: ["done": isHeld ? "confirmed" : done, "detail": isHeld ? done : nil]))
     }
 
-    /// Confirms an application if a place is free: enrols the child, or holds the place and asks Ledger. A repeat changes nothing.
+    /// Confirms an application if a place is free: enrols the child, or holds the place and asks Ledger.
+    /// A repeated request changes nothing.
     func confirm(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("application"))
         let done = try await database.transaction { [outbox] tx -> String in
@@ -53,7 +55,8 @@ struct DecideApplications {
         return Self.desk(school, done)
     }
 
-    /// Makes the contract of a locked application, and confirms that. Any outcome but `confirmed` and `held` has changed nothing.
+    /// Creates the contract of a locked application and confirms the application.
+    /// An outcome other than `confirmed` or `held` means that nothing was changed.
     private static func conclude(
         _ application: StudyApplication, _ group: AppliedGroup, _ visit: Visit, in tx: borrowing Transaction, _ outbox: Outbox
     ) throws -> ContractWords.Outcome {
@@ -93,7 +96,8 @@ struct DecideApplications {
 
     // MARK: - On the organisation's own initiative
 
-    /// Enrols a child by certificate. A refusal does not reveal whether it exists, whose it is, or what the family has chosen.
+    /// Enrols a child by certificate number.
+    /// A refusal does not reveal whether the certificate exists, whose it is, or what the family has chosen.
     func enrol(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let (reader, inputs) = (try await visit.formReader(), Self.enrolment)

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What a family writes about a child's certificate, in an application and in its settings.
+/// The certificate number, name and birthday that a family enters, in an application or in the settings.
 struct GivenChild: Sendable, Equatable {
     let certificate: String
     let fullName: String
@@ -20,13 +20,13 @@ struct GivenChild: Sendable, Equatable {
     }
 
     static let inputs = Fields()
-    /// Any name, as an organisation asks for it.
+    /// The field for a child's full name without further checks, as an organisation's form uses it.
     static let name = Input.line("name", .tr("The child's full name"), maximumLength: 150)
     private static let wholeName = Phrase.tr("Surname, given name and patronymic, as on the certificate.")
     private static let birthday = Phrase.tr("The day on which the child was born.")
     private static let oldest = 20
 
-    /// - Throws: `FieldErrors` with everything that is wrong, `others` among it.
+    /// Reads the three fields; throws `FieldErrors` with all their errors, together with `others`.
     init(_ reader: FormReader, besides others: FieldErrors = FieldErrors()) throws {
         (certificate, fullName, born) = try reader.read(Self.inputs.certificate, Self.inputs.name, Self.inputs.born, besides: others)
     }
@@ -36,7 +36,7 @@ struct GivenChild: Sendable, Equatable {
         [form.field(inputs.certificate, known.certificate), form.field(inputs.name, known.fullName), form.field(inputs.born, known.born)]
     }
 
-    /// What is known of a child before anybody writes.
+    /// The stored values with which the form is prefilled.
     struct Known: Sendable {
         let certificate: String?
         let fullName: String?

@@ -2,12 +2,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// How often organisations may try names and code words (SE-11): five times in a quarter of an hour for one certificate, and all of them
-/// together twenty times a day. Each try is counted before anything is looked at.
+/// The rate limit on organisations' tries of a certificate's name and code word (SE-11).
+///
+/// For one certificate, an organisation has five tries in 15 minutes, and all organisations together twenty a day. A
+/// try is counted before anything is checked.
 enum PresenceTries {
     private static let (ofOne, ofAll) = ((tries: 5, window: 15 * 60.0), (tries: 20, window: 86_400.0))
 
-    /// - Returns: until when one has to wait; nil when it may be tried.
+    /// Counts a try, and returns until when the organisation must wait; nil when the try is allowed.
     static func count(_ certificate: String, by organisation: UUID, at now: Date, in transaction: borrowing Transaction) throws -> Date? {
         try transaction.execute("delete from presence_try where ends_at <= \(now)")
         if let until = try count(own(certificate, organisation), ofOne, at: now, in: transaction) { return until }

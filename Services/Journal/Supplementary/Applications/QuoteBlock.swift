@@ -22,7 +22,7 @@ struct QuoteBlock: Encodable, Sendable, Equatable {
         let isAlarm: Bool
     }
 
-    /// The parents' part that sending the form agrees to.
+    /// The hidden form field with the parents' part, which the family agrees to by sending the form.
     struct Agreed: Encodable, Sendable, Equatable {
         let name: String
         let value: String
@@ -31,7 +31,7 @@ struct QuoteBlock: Encodable, Sendable, Equatable {
     let group: String
     /// The first contract, and the one that would prolong it.
     let years: [Year]
-    /// Nil where no split is shown.
+    /// The field with the agreed parents' part; nil when no split of the price is shown.
     let agreed: Agreed?
 }
 

@@ -4,19 +4,20 @@ import Kernel
 import Postgres
 import Web
 
-/// The data for applications that go with an application, and whose they are (ID-39). No copy is kept with the application: the
-/// organisation reads them as they are now, and not at all once the guardian has taken them back.
+/// A guardian's name and personal data as sent with an application (ID-39).
+/// The application stores no copy: the organisation sees the current data, and none once the guardian has withdrawn
+/// them.
 struct SentData: Sendable, Equatable {
     let guardian: String?
     let data: ApplicationData
 
-    /// What a guardian's next application for a child takes along.
+    /// Returns the data that the guardian's next application for the child would send; nil if none are filled in.
     static func of(guardian: UUID, child: UUID, in transaction: borrowing Transaction) throws -> SentData? {
         guard let data = try ApplicationData.of(guardian: guardian, child: child, in: transaction) else { return nil }
         return SentData(guardian: try Directory.person(guardian, in: transaction)?.name.full, data: data)
     }
 
-    /// By application.
+    /// Returns the data of the applications that share them, keyed by application.
     static func of(_ applications: [StudyApplication], in transaction: borrowing Transaction) throws -> [UUID: SentData] {
         let sharing = applications.filter(\.sharesData)
         guard !sharing.isEmpty else { return [:] }

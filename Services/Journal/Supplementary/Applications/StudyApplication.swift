@@ -14,16 +14,17 @@ struct StudyApplication: Sendable, Equatable {
 
     /// The maximum length of the reason for a refusal.
     static let maximumReasonLength = 300
-    /// After the day of filing; the last of them counts. Nothing happens by itself when they are over.
+    /// How many days after the day of filing the organisation has to answer, the last one included.
+    /// Nothing happens automatically when they are over.
     static let daysToAnswer = 5
 
     let id: UUID
     let groupID: UUID
     let organisationID: UUID
     let childID: UUID
-    /// The child's number when it was filed; empty where he had none. Pages show his present one.
+    /// The child's certificate number at the time of filing; empty if he had none. Pages show his current number.
     let certificate: String
-    /// As the family gave them.
+    /// The child's full name, which like `born` is as the family entered it.
     let fullName: String
     let born: Day
     let state: State
@@ -35,13 +36,13 @@ struct StudyApplication: Sendable, Equatable {
     let filedBy: UUID
     /// The parents' part that the family saw when it applied; nil where it saw none.
     let agreedPart: Money?
-    /// Whether the organisation reads the data for applications of the guardian who filed it (ID-39).
+    /// Whether the organisation may see the personal data of the guardian who filed the application (ID-39).
     let sharesData: Bool
 
     /// The last day on which the organisation answers in time.
     func deadline(_ group: AppliedGroup) -> Day { group.today(at: filedAt) + Self.daysToAnswer }
 
-    /// - Parameter lock: whether others have to wait until the transaction is over.
+    /// Returns the applications that meet a condition, oldest first; `lock` locks them until the transaction ends.
     static func found(
         _ condition: SQL, locked lock: Bool = false, in transaction: borrowing Transaction
     ) throws -> [StudyApplication] {

@@ -3,18 +3,19 @@ import Foundation
 import Messaging
 import Postgres
 
-/// «Персональные данные для подачи заявлений» (ID-39): a copy of what one guardian has filled in at Identity about one child.
+/// A local copy of the personal data that one guardian has entered in Identity for one child's applications.
+/// The page calls them «Персональные данные для подачи заявлений» (ID-39).
 struct ApplicationData: Sendable, Equatable {
     /// The series and number of the guardian's passport.
     var passport: String?
-    /// By whom and when that was issued.
+    /// By whom and when the passport was issued.
     var passportIssued: String?
     /// The guardian's registered address.
     var registeredAt: String?
     /// The child's document: kind, series and number.
     var childDocument: String?
 
-    /// Nil where the guardian has filled in nothing.
+    /// Returns the guardian's data for the child; nil when he has filled in nothing.
     static func of(guardian: UUID, child: UUID, in transaction: borrowing Transaction) throws -> ApplicationData? {
         let data = try transaction.record(
             """
@@ -29,7 +30,8 @@ struct ApplicationData: Sendable, Equatable {
         return data == ApplicationData() ? nil : data
     }
 
-    /// Stores a newer state, and passes a changed address on to `ConvenientAddress`. An ended one leaves its version alone behind.
+    /// Stores the event's data if its version is newer, and passes a changed address on to `ConvenientAddress`.
+    /// An `ended` event erases the data and keeps only the version.
     static func remember(_ heard: Received<ParticularsChanged>, in transaction: borrowing Transaction) throws {
         let (guardian, child) = (heard.event.guardianID, heard.event.childID)
         let said = heard.event.ended ? nil : heard.event

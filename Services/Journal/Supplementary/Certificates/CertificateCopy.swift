@@ -4,21 +4,22 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What Journal knows of a child's certificate: Ledger's last word, and what the family has typed that Ledger has not answered yet.
+/// Journal's local copy of a child's certificate.
+/// It holds Ledger's latest state, and numbers that the family has typed and Ledger has not answered yet.
 struct CertificateCopy: Sendable, Equatable {
-    /// Nil until Ledger has said anything about the child.
+    /// The certificate's latest state from Ledger; nil until Ledger has published one for the child.
     var account: CertificateAccountChanged?
-    /// Those of the certificate's register.
+    /// The terms of the municipal register that the certificate belongs to.
     var terms: CertificateTermsChanged?
-    /// The number with which the family activated the certificate before there was a register, while Ledger has not answered.
+    /// The number with which the family activated the certificate before registers existed, until Ledger answers.
     var activatedNumber: String?
-    /// The number of a request that Ledger has not answered.
+    /// The number in an activation request that Ledger has not answered yet.
     var sentNumber: String?
 
-    /// Nil until the certificate is issued.
+    /// The certificate's number; nil until the certificate is issued.
     var number: String? { account?.number ?? activatedNumber }
 
-    /// The number of the request that waits for the keeper.
+    /// The number in the activation request that awaits the register keeper's decision.
     var requestedNumber: String? { sentNumber ?? account?.request?.number }
 
     /// Whether an organisation can enrol the child on a day (SE-01).
@@ -36,7 +37,8 @@ struct CertificateCopy: Sendable, Equatable {
     /// Whether the child has no certificate yet and can still get one.
     var awaitsIssue: Bool { activatedNumber == nil && account.map { $0.state == .notIssued && !$0.ended } != false }
 
-    /// The same as `balance`, but a certificate that awaits its issue counts as issued today: families apply before they have one (SE-01).
+    /// Like `balance(of:on:)`, but a certificate that awaits its issue counts as issued on `day`.
+    /// Families apply before they have a certificate (SE-01).
     func expectedBalance(of year: Int, on day: Day) -> CertificateBalance {
         awaitsIssue
             ? CertificateBalance(own: CertificateYear(year: year), terms: terms?.terms(of: year), on: day) : balance(of: year, on: day)
@@ -45,7 +47,7 @@ struct CertificateCopy: Sendable, Equatable {
     /// The rate per person-hour (CE-4); nil where none is set.
     func rate(of direction: String, in year: Int) -> Money? { terms?.terms(of: year)?.rate(of: direction) }
 
-    /// A copy for each of these children, also for one of whom nothing is known. One statement.
+    /// Returns each child's certificate copy in one query; a child without any data gets an empty copy.
     static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: CertificateCopy] {
         guard !children.isEmpty else { return [:] }
         let copies = try transaction.records(
@@ -72,12 +74,13 @@ struct CertificateCopy: Sendable, Equatable {
         try of([child], in: transaction)[child] ?? CertificateCopy()
     }
 
-    /// Those of these children whose certificate is active on a day.
+    /// Returns the children, among the given ones, whose certificate is active on the day.
     static func active(among children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(try of(children, in: transaction).filter { $0.value.isActive(on: day) }.keys)
     }
 
-    /// The children who have this number: two, until the keeper has decided between numbers that were stored before the register.
+    /// Returns the certificates with this number, keyed by child.
+    /// There can be two until the keeper resolves duplicates that were stored before registers existed.
     static func numbered(_ number: String, in transaction: borrowing Transaction) throws -> [UUID: CertificateCopy] {
         let children = try transaction.rows(
             """

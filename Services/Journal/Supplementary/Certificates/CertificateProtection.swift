@@ -4,14 +4,14 @@ import Postgres
 
 /// How an application on an organisation's initiative is confirmed (SE-11).
 enum PresenceCheck: String, Sendable, CaseIterable {
-    /// The family alone applies.
+    /// Only the family may apply; an organisation cannot enrol the child on its own.
     case forbidden
     /// The organisation knows the number and the name, and the family has applied there before.
     case name
-    /// A parent who is there says a word.
+    /// A parent who is present says a code word.
     case codeWord
 
-    /// What holds until a family chooses (BY-20).
+    /// The setting that applies until a family chooses one (BY-20).
     static let safeDefault = PresenceCheck.forbidden
 }
 
@@ -19,12 +19,12 @@ enum PresenceCheck: String, Sendable, CaseIterable {
 struct CertificateProtection: Sendable, Equatable {
     let presence: PresenceCheck
     let codeWordHash: String?
-    /// As it stands on the certificate, where the family has typed it.
+    /// The child's name as on the certificate; nil unless the family has typed it.
     var fullName: String?
-    /// Known wherever enrolment is not forbidden: an organisation's application needs it.
+    /// The child's birthday; set unless enrolment is forbidden, because an organisation's application needs it.
     var born: Day?
 
-    /// Nil until the family has chosen.
+    /// Returns the child's protection settings; nil until the family has chosen them.
     static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> CertificateProtection? {
         try transaction.record("select presence, code_word_hash, full_name, born_on from child_certificate where person_id = \(child)") {
             row in

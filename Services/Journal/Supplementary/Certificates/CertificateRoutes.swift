@@ -3,7 +3,8 @@ import Messaging
 import Postgres
 import Web
 
-/// The family's one page of a certificate, and its forms. Whoever has the topic reads it; a legal representative decides.
+/// The routes of a family's certificate page and its forms.
+/// Any adult with access to the child's contracts may read it; only a legal representative may decide.
 enum CertificateRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let settling = SettleCertificate(database: database, outbox: outbox)

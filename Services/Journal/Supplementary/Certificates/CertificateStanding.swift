@@ -2,14 +2,14 @@ import Events
 import Kernel
 import Web
 
-/// How far a certificate has come, and what the family does next (SE-01, CE-3).
+/// The status of a certificate as its page shows it, with the family's next step (SE-01, CE-3).
 struct CertificateStanding: Encodable, Sendable, Equatable {
     let tag: Tag
-    /// Nil for an active certificate about which nothing is open.
+    /// The explanation of the status; nil for an active certificate with nothing pending.
     let sentence: String?
-    /// The keeper's no to the last request.
+    /// The message that the register keeper declined the last request, with the reason.
     let declined: String?
-    /// Whether typing a number would help.
+    /// Whether the family can request activation: the certificate is neither active nor expired.
     let mayRequest: Bool
     /// Whether a request waits for the keeper.
     let isRequested: Bool

@@ -10,16 +10,16 @@ struct CertificateYearBlock: Encodable, Sendable, Equatable {
         let free: Money
         let reserved: Money
         let paid: Money
-        /// The free balance in large: roubles, and what follows them.
+        /// The whole roubles of the free balance, shown in large type; `rest` is the text after them.
         let roubles: String
         let rest: String
-        /// What the nominal is, and whether it shrinks.
+        /// The sentence that states the nominal (face value) and whether it still shrinks.
         let sentence: String
-        /// Paid, reserved and free; empty while all of it is free.
+        /// The bar's segments for paid, reserved and free money; empty while all of it is free.
         let shares: [Share]
     }
 
-    /// A part of the bar.
+    /// One segment of the bar that shows how the nominal is used.
     struct Share: Encodable, Sendable, Equatable {
         let title: String
         let sum: String
@@ -32,18 +32,18 @@ struct CertificateYearBlock: Encodable, Sendable, Equatable {
     struct Contract: Encodable, Sendable, Equatable {
         let title: String
         let address: String
-        /// The organisation, what is paid, and whether the contract is older than certificate money.
+        /// The organisation, the sum paid out, and a note if the contract predates payment by certificates.
         let detail: String
-        /// Nil where nothing is reserved any more.
+        /// The sum still reserved for the contract; nil when there is none.
         let reserved: String?
-        /// Nil for one that is simply in force.
+        /// The contract's state; nil when it is simply in force.
         let state: Tag?
     }
 
     let year: String
-    /// Above the free balance.
+    /// The caption above the free balance.
     let label: String
-    /// Nil where there is no nominal, or where the message stands instead.
+    /// The year's sums; nil when there is no nominal or `message` is shown instead.
     let sums: Sums?
     /// Why the certificate pays for nothing new (SE-05).
     let message: String?
@@ -51,7 +51,7 @@ struct CertificateYearBlock: Encodable, Sendable, Equatable {
 }
 
 extension CertificateYearBlock {
-    /// - Parameter all: the child's contracts of any year.
+    /// Builds the block for the balance's year; `all` are the child's contracts of any year.
     init(_ balance: CertificateBalance, contracts all: [FamilyContract], _ visit: Visit) {
         year = "\(balance.year)"
         label = visit.tr("Balance for %@", year)
@@ -94,7 +94,7 @@ extension CertificateYearBlock {
         }
     }
 
-    /// Nil for a contract that holds no money of the certificate and asks for none.
+    /// Returns a contract's row; nil if the contract neither holds nor awaits money of the certificate.
     private static func row(_ one: FamilyContract, _ visit: Visit) -> Contract? {
         let reserved = one.months.filter { !$0.isPaid }.map(\.certificate).total
         let paid = one.months.filter(\.isPaid).map(\.certificate).total
@@ -111,7 +111,7 @@ extension CertificateYearBlock {
 }
 
 extension Money {
-    /// Whole percent from 0 to 100, for the length of a bar.
+    /// Returns this sum as a whole percentage of `whole`, clamped to 0 to 100, for the length of a bar.
     func percent(of whole: Money) -> Int {
         guard whole > .zero else { return 0 }
         return Int((Double(Swift.min(Swift.max(self, .zero), whole).kopecks) / Double(whole.kopecks) * 100).rounded())

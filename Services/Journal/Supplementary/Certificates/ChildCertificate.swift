@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A certificate as an organisation meets it: with the name and the protection that the family has given.
+/// The certificate data against which an organisation's enrolment is checked: number, name and protection.
 struct ChildCertificate: Sendable, Equatable {
     let childID: UUID
     let number: String

@@ -5,7 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The family's one page of a child's certificate: what waits, its state and money, and its settings (SE-01 to SE-07, SE-11, BY-20).
+/// A family's page of a child's certificate (SE-01 to SE-07, SE-11, BY-20).
+/// It shows the contracts that await an answer, the certificate's state and money, and its settings.
 struct ChildCertificatePage: Page {
     enum Outcome: String, CaseIterable { case requested, active, activated, protected, address }
 
@@ -24,14 +25,14 @@ struct ChildCertificatePage: Page {
         let address: String
     }
 
-    /// A folded part with a form.
+    /// A collapsible setting with its form.
     struct Setting: Encodable, Sendable, Equatable {
-        /// What holds now.
+        /// The setting's current value as text.
         let value: String
         let action: String
         let inputs: [Field]
         let isOpen: Bool
-        /// Beneath the value.
+        /// A note shown below the value.
         var note: String?
     }
 
@@ -46,42 +47,42 @@ struct ChildCertificatePage: Page {
     let accent: String
     let siblings: LinkRow?
     let done: String?
-    /// Where programs send `fields` with the protection.
+    /// The URL to which API clients post `fields` together with the protection.
     let address: String
     let isActive: Bool
     let fields: [Field]
     let choices: [Choice]
-    /// What is wrong with the choice.
+    /// The validation error of the choice of protection.
     let wrongChoice: String?
     let codeWord: Field
-    /// What is wrong with fields that the page does not draw.
+    /// The validation errors of fields that the page does not show.
     let wrongFields: [String]
-    /// False for an adult who only reads.
+    /// Whether the user may decide for the child; false for an adult with read access only.
     let mayDecide: Bool
     let waiting: [Waiting]
-    /// How many more wait.
+    /// The note on how many more contracts await an answer than `waiting` lists.
     let moreWaiting: String?
     let number: String?
     let standing: CertificateStanding
-    /// The number for the keeper; nil where there is nothing to ask for, or the reader does not decide.
+    /// The form that sends a number to the register keeper; nil if no request is needed or the user may not decide.
     let request: Setting?
     let thisYear: CertificateYearBlock
-    /// Says that an issued certificate has no nominal yet.
+    /// The note that an issued certificate has no nominal for this year yet.
     let noNominal: String?
-    /// How many programmes the budget pays.
+    /// The note on how many free programmes the child has, out of those that the budget pays for.
     let programmes: String?
     let regulation: String?
     let contact: String?
     let navigator: String
     let payments: ComingMonths?
     let forecast: ComingMonths?
-    /// Nil while no contract asks for its money.
+    /// The next year's money; nil while no contract of that year holds or awaits any.
     let nextYear: CertificateYearBlock?
     let protection: Setting
     let convenientAddress: Setting
-    /// Where the address is placed by an organisation or by coordinates.
+    /// The URL of the page where the convenient address is located by a nearby organisation or by coordinates.
     let placing: String
-    /// Identity's fragment, and its page for a browser without scripts.
+    /// The URL of Identity's HTML fragment with the personal data; `particulars` is its page for use without scripts.
     let particularsPart: String
     let particulars: String
     let isParticularsOpen: Bool

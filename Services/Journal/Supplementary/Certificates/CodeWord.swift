@@ -2,9 +2,10 @@ import CArgon2
 import Dispatch
 import Foundation
 
-/// The word that a parent says where he enrols his child (SE-11). It is kept hashed as passwords are (Argon2id, the same parameters).
+/// The code word that a parent says when an organisation enrols the child (SE-11).
+/// It is stored hashed like a password (Argon2id, with the same parameters).
 enum CodeWord {
-    /// How short and how long it may be.
+    /// The allowed length of a code word, in characters.
     static let length = 4...60
 
     private static let (passes, memoryKiB, lanes): (UInt32, UInt32, UInt32) = (2, 19 * 1024, 1)
@@ -15,9 +16,10 @@ enum CodeWord {
     /// A dummy hash, so that a refusal takes as long when no code word is stored.
     private static let ofNobody = (try? make(UUID().uuidString)) ?? ""
 
-    /// The text that is hashed: case, extra spaces and the dots of «ё» make no difference.
+    /// Returns the text that is hashed: case, extra spaces and the dots of «ё» make no difference.
     ///
-    /// It is not `foldedLine`, which joins a letter with its accent: a stored hash of a «й» typed in two code points would stop matching.
+    /// It is not `foldedLine`, which joins a letter with its accent: a stored hash of a «й» typed in two code points
+    /// would stop matching.
     static func normalized(_ word: String) -> String {
         word.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").replacing("ё", with: "е")
     }

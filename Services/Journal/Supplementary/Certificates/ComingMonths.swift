@@ -2,15 +2,16 @@ import Events
 import Kernel
 import Web
 
-/// The months ahead of a certificate: what it will pay, or how its nominal shrinks while nothing is chosen (SE-03, BY-20).
+/// A table of a certificate's coming months (SE-03, BY-20).
+/// It shows either the payments due, or how the nominal shrinks while no programme is chosen.
 struct ComingMonths: Encodable, Sendable, Equatable {
     struct Month: Encodable, Sendable, Equatable {
         let title: String
         /// What the certificate pays, or its nominal.
         let certificate: String
-        /// Of a payment.
+        /// What the parents pay in the month; nil in a forecast of the nominal.
         let parents: String?
-        /// Of a nominal: the length of its bar.
+        /// The width of the nominal's bar; nil in a table of payments.
         let width: String?
     }
 
@@ -19,11 +20,11 @@ struct ComingMonths: Encodable, Sendable, Equatable {
         let months: [Month]
     }
 
-    /// How many months stand unfolded.
+    /// How many months are shown before the rest is collapsed.
     static let shown = 3
 
     let first: Table
-    /// The folded rest.
+    /// The remaining months, shown collapsed; nil when there are none.
     let later: Table?
 
     private init?(_ months: [Month]) {
@@ -46,9 +47,9 @@ struct ComingMonths: Encodable, Sendable, Equatable {
             })
     }
 
-    /// Nil where the nominal is not shown, shrinks no more, or has no month left to shrink in.
+    /// Returns the nominal of each remaining month; nil when it is not shown or will not shrink any more.
     ///
-    /// - Parameter lastDay: the certificate's, after which it has no nominal.
+    /// - Parameter lastDay: the certificate's last day, after which it has no nominal.
     static func forecast(_ balance: CertificateBalance, lastDay: Day?, _ visit: Visit) -> ComingMonths? {
         guard !balance.isCapReached, let now = balance.nominal, now > .zero else { return nil }
         let months = balance.forecast(from: visit.today).compactMap { month, nominal -> Month? in

@@ -2,7 +2,8 @@ import Directory
 import Postgres
 import Web
 
-/// A guardian types the convenient address on the certificate's page (SE-10). The navigator's page has the other ways to say it.
+/// Saves the convenient address that a guardian types on the certificate's page (SE-10).
+/// The navigator's page offers the other ways to set it.
 struct SaveConvenientAddress {
     static let typed = ConvenientAddressInputs().typed
 

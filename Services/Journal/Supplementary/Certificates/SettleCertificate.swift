@@ -9,15 +9,15 @@ import Web
 struct SettleCertificate {
     struct Protection: Inputs {
         let presence = Input.choice("presence", of: PresenceCheck.allCases).explained(.tr("Choose one of the three."))
-        /// Empty keeps the present one.
+        /// The new code word; empty keeps the current one.
         let word = Input.line("word", .tr("Code word"), maximumLength: CodeWord.length.upperBound)
             .checked(SettleCertificate.wordLength) { word, _ in CodeWord.length.contains(word.count) }
             .explained(SettleCertificate.wordLength).or("")
-        /// Asked for only where Journal does not know it.
+        /// The child's birthday, asked for only when Journal does not know it.
         let born = GivenChild.inputs.born.optional
     }
 
-    /// The form that does both at once, as programs send it.
+    /// The fields of the form that requests activation and sets the protection at once, as API clients send it.
     struct Both: Inputs {
         let child = GivenChild.inputs
         let presence = SettleCertificate.protection.presence
@@ -78,7 +78,8 @@ struct SettleCertificate {
         try TypedCertificates.request(number, for: child, on: visit.today, at: visit.now, in: transaction, outbox: outbox)
     }
 
-    /// Catches a parent who has taken the wrong child's paper. About other families' numbers only the keeper learns anything.
+    /// Refuses a number that belongs to another child of the same family, in case the parent took the wrong paper.
+    /// A clash with another family's number is revealed only to the register keeper.
     private static func refuseSiblings(_ typed: String, for child: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws {
         let holders = try CertificateCopy.numbered(typed, in: transaction)
         guard !holders.isEmpty, holders[child] == nil else { return }

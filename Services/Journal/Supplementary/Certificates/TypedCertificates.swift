@@ -6,20 +6,20 @@ import Messaging
 import Postgres
 import Service
 
-/// Carries the numbers that families type to Ledger's register (CE-3).
+/// Publishes the certificate numbers that families type to Ledger's register (CE-3).
 ///
-/// A Ledger of the earlier version has no queue for them. So a number is told again every hour until Ledger's state of the child shows it,
-/// or until it has been told after Ledger had spoken of the child.
+/// An older Ledger has no queue for them. So a number is republished every hour until Ledger's state of the child shows
+/// it, or until it has been published once after Ledger published any state of the child.
 enum TypedCertificates {
     static let pauseBeforeRepeat: TimeInterval = 3600
-    /// How many are told in one transaction.
+    /// How many numbers are published in one transaction.
     static let portion = 500
 
     private static let columns: SQL = "person_id, version, number, was_activated, born_on, typed_at"
 
-    /// Asks the keeper to activate a certificate. The number of an active one, or of the request that waits, asks nothing.
+    /// Asks the register keeper to activate a certificate, unless this number is active or requested already.
     ///
-    /// - Returns: whether a request with this number waits now.
+    /// - Returns: whether a request with this number is now pending.
     static func request(
         _ number: String, for child: UUID, on today: Day, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws -> Bool {
@@ -39,7 +39,7 @@ enum TypedCertificates {
         return true
     }
 
-    /// Publishes a portion of the numbers that meet a condition, and says how many.
+    /// Publishes one batch of the typed numbers that meet a condition, and returns how many it published.
     @discardableResult
     static func tell(_ condition: SQL, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let typed = try transaction.records(
@@ -56,7 +56,7 @@ enum TypedCertificates {
         return typed.count
     }
 
-    /// Takes over the activations that a copy of the earlier version stored between the migration and its restart.
+    /// Picks up the activations that an instance of the older version stored between the migration and its restart.
     static func takeLatecomers(in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -71,7 +71,7 @@ enum TypedCertificates {
             """)
     }
 
-    /// Notes what Ledger's state of a child answers.
+    /// Marks the child's typed numbers as answered where Ledger's state of the certificate settles them.
     static func answered(by account: CertificateAccountChanged, in transaction: borrowing Transaction) throws {
         let isActive = account.state == .active || account.ended
         let heard = account.claims.filter { $0.source == .journal }.map(\.number) + [isActive ? account.number : nil].compactMap(\.self)
@@ -90,7 +90,8 @@ enum TypedCertificates {
             """)
     }
 
-    /// One state for each child, paged by child, for republishing. An activation goes before a request, which the family can make again.
+    /// Returns one event for each child, paged by child, for republishing.
+    /// An activation takes precedence over a request, which the family can make again.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateTyped] {
         try transaction.records(
             """
@@ -106,7 +107,7 @@ enum TypedCertificates {
     }
 }
 
-/// Tells Ledger the numbers that are due: after the upgrade, those with which families had activated certificates.
+/// The scheduled job that publishes the typed numbers due for Ledger, including activations from before the upgrade.
 struct TypedCertificateRound: RepeatedWork {
     static let name = "typed certificates"
     let database: Database
@@ -116,7 +117,7 @@ struct TypedCertificateRound: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: how many were told.
+    /// Publishes all numbers that are due, and returns how many.
     func round(at now: Date) async throws -> Int {
         try await database.transaction { try TypedCertificates.takeLatecomers(in: $0) }
         var count = 0

@@ -2,7 +2,8 @@ import Events
 import Messaging
 import Postgres
 
-/// Keeps the copies of Ledger's certificates and terms, and of Identity's data for applications. Only a newer state changes one.
+/// Consumes Ledger's certificates and terms and Identity's application data into local copies.
+/// Only an event with a newer version changes a copy.
 enum WhenCertificateChanges {
     static let hearing = Hearing(
         queue: "journal.certificates",

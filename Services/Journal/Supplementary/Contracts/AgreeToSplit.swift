@@ -6,9 +6,10 @@ import Messaging
 import Postgres
 import Web
 
-/// A parent says yes to a greater part than the family had agreed to (CE-7). His no is ``RefuseContract``.
+/// Handles a parent's consent to pay a greater part than the family had agreed to (CE-7).
+/// A refusal is handled by ``RefuseContract``.
 struct AgreeToSplit {
-    /// The parents' part that the page showed. A yes to another sum than Ledger's last is no yes.
+    /// The parents' part that the page showed; consent counts only if it equals Ledger's latest sum.
     static let part = Input.sum("part", in: Money.zero...Money.mostWritten)
 
     let database: Database
@@ -31,9 +32,10 @@ struct AgreeToSplit {
         return .seeOther(Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": done]))
     }
 
-    /// Lets a locked contract wait for Ledger again. Its first day moves to today: the days of waiting are not paid for.
+    /// Records the consent on a locked contract, which then waits for Ledger again.
+    /// Its first day moves to today, so the days of waiting are not paid for.
     ///
-    /// - Returns: whether it waited for a yes to this sum.
+    /// - Returns: false, with nothing changed, unless the contract was awaiting consent to this sum.
     static func run(
         _ contract: StudyContract, part: Money, by guardian: UUID, on today: Day, in transaction: borrowing Transaction
     ) throws -> Bool {

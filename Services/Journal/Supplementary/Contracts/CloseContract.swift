@@ -3,7 +3,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A contract ends before its last day: the family refuses or stops, the organisation does, or it fails. What prolongs it goes with it.
+/// Ends a contract before its last day, together with the contracts that prolong it.
+/// The family or the organisation may end it, or it may fail.
 struct CloseContract {
     private let id: UUID
     private var by: UUID?
@@ -17,7 +18,7 @@ struct CloseContract {
 
     init(_ contract: UUID, because failure: ContractFailure) { (id, self.failure) = (contract, failure) }
 
-    /// - Returns: what the contract has become; nil when there was nothing left to end.
+    /// Closes the contract and returns its new state; nil when there was nothing left to end.
     @discardableResult
     func run(on today: Day, at now: Date, in transaction: borrowing Transaction) throws -> StudyTerm.State? {
         // Somebody else may have ended it while this one waited.

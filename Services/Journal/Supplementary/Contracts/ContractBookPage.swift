@@ -5,22 +5,22 @@ import Kernel
 import Postgres
 import Web
 
-/// An organisation's contracts: whose study goes on into the next financial year, and who leaves (SE-14).
+/// An organisation's list of contracts, where it prolongs them into the next financial year or ends them (SE-14).
 struct ContractBookPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
         let name: String
-        /// Where its money is read.
+        /// The URL of the contract's page with its payments.
         let address: String
         let certificate: String
         let days: String
         let state: Tag
-        /// Why it ended, where somebody has said so.
+        /// The reason given for ending the contract, if any.
         let reason: String?
-        /// That reason, with until when it waits or goes on, or why it failed.
+        /// A note on the state: the deadline for consent, the last day of study, or why the contract ended or failed.
         let note: String?
         let mayProlong: Bool
-        /// Where it is ended; nil when there is nothing left to end.
+        /// The URL of the form that ends the contract; nil when there is nothing left to end.
         let ending: String?
         let why: Field
         let isOpen: Bool
@@ -29,7 +29,7 @@ struct ContractBookPage: Page {
     struct Group: Encodable, Sendable, Equatable {
         let id: String
         let title: String
-        /// `8 из 12 мест занято`.
+        /// The group's taken places as text: `8 из 12 мест занято`.
         let places: String
         let rows: [Row]
     }
@@ -48,27 +48,27 @@ struct ContractBookPage: Page {
     let tabs: LinkRow
     let done: String?
     let groups: [Group]
-    /// In place of `groups` where there are more contracts than a page shows.
+    /// Links to the groups, shown in place of `groups` when there are too many contracts for one page.
     let choices: [Choice]
-    /// Back to all groups from the page of one.
+    /// The URL of the page of all groups; nil unless the page shows one chosen group.
     let allGroups: String?
     let isEmpty: Bool
     let prolongation: String
-    /// How many can be prolonged at once.
+    /// The label of the button that prolongs all eligible contracts; nil when it is not offered.
     let many: String?
 }
 
 extension ContractBookPage {
-    /// What came of the form before.
+    /// The page's query parameters: the outcome of the previous form, and the chosen group.
     struct Query: Inputs {
         let done = ContractWords.outcome
         let detail = ContractWords.detail
         let prolonged = Input.whole("prolonged", in: 0...1_000_000)
-        /// For how many there was no place.
+        /// How many contracts were not prolonged because their group was full.
         let full = Input.whole("full", in: 0...1_000_000)
-        /// How many wait for Ledger.
+        /// How many prolonged contracts wait for Ledger.
         let held = Input.whole("held", in: 0...1_000_000)
-        /// How many children have all the programmes that the budget pays.
+        /// How many contracts were not prolonged because the child is at the limit of free programmes.
         let over = Input.whole("over", in: 0...1_000_000)
         /// The only group that is shown.
         let group = Input.identifier("group")
@@ -77,7 +77,7 @@ extension ContractBookPage {
     static let query = Query()
     /// For how many days an ended contract stays on the page.
     private static let remembered = 31
-    /// With more contracts a person chooses a group first. Programs get all of them.
+    /// The most contracts shown without first choosing a group; JSON clients get all of them.
     private static let mostAtOnce = 30
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {

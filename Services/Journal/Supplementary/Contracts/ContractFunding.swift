@@ -3,29 +3,29 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The money of a contract that a certificate pays: what the family has agreed to, and what Ledger has answered (CE-7 to CE-10).
+/// A contract's funding by a certificate: what the family agreed to, and what Ledger answered (CE-7 to CE-10).
 struct ContractFunding: Sendable, Equatable {
-    /// The most that the family has agreed to pay.
+    /// The maximum that the family has agreed to pay.
     let agreedPart: Money
-    /// Who agreed; nil where nobody was asked.
+    /// The guardian who agreed; nil when no guardian was asked.
     let guardianID: UUID?
-    /// Of a contract that ran before certificates paid: the first day that is paid for.
+    /// The first day that the certificate pays for; set only if the contract predates payment by certificates.
     let chargedFrom: Day?
     let undelivered: [UndeliveredShare]
-    /// Ledger's last word, with the price, both parts and the months; nil until it has answered.
+    /// Ledger's latest answer, with the price, both parts and the months; nil until it has answered.
     let answer: FundingChanged?
-    /// Whether that word answers the latest request. If not, a yes, an end or a share is still on its way.
+    /// Whether `answer` replies to the latest request; if not, a consent, an end or an undelivered share is pending.
     let isAnswered: Bool
     /// Whether Ledger has ever reserved money for it.
     let wasReserved: Bool
 
-    /// No parents' part of such a contract is taken from the child's account.
+    /// Whether the contract predates payment by certificates; no parents' part is then taken from the account.
     var isInherited: Bool { chargedFrom != nil }
 
     /// How much of a month the organisation has not delivered, in percent.
     func undelivered(in month: Day) -> Int { undelivered.first { $0.month == month }?.percent ?? 0 }
 
-    /// The columns that ``init(joinedIn:)`` reads, of a table that the statement calls `f`.
+    /// The SQL columns that ``init(joinedIn:)`` reads, from `contract_funding` aliased as `f`.
     static let columns: SQL = """
         f.agreed_part, f.guardian_id, f.charged_from, f.undelivered, f.answer, f.answered_version >= f.version as is_answered,
         f.reserved is not null as was_reserved
@@ -33,7 +33,7 @@ struct ContractFunding: Sendable, Equatable {
 }
 
 extension ContractFunding {
-    /// Nil where the outer join has found no row.
+    /// Reads the funding from a row with ``columns``; nil when the outer join found none.
     init?(joinedIn row: DatabaseRow) throws {
         guard let agreed = try row["agreed_part", as: Money?.self] else { return nil }
         try self.init(
@@ -47,7 +47,7 @@ extension ContractFunding {
 enum ContractFailure: String, Sendable, CaseIterable {
     /// Ledger's refusals.
     case notActive, noNominal, cap, noDays
-    /// The parent has said neither yes nor no to a greater part in time.
+    /// The parent did not answer in time the request to pay a greater part.
     case unanswered
     /// The pupil has left his school, and with it all his groups.
     case pupilLeft

@@ -8,18 +8,18 @@ struct ContractMoney: Encodable, Sendable, Equatable {
         let title: String
         let certificate: String
         let parents: String
-        /// Whether the certificate has paid it, and how much of it was not delivered.
+        /// A note on whether the certificate has paid for the month, and how much of the month was not delivered.
         let note: String?
     }
 
     let lines: [DataLine]
-    /// Less what has gone back.
+    /// The monthly payments, net of refunds.
     let months: [Month]
     /// The sum of the months.
     let total: Month
     let notes: [String]
 
-    /// Nil for a contract that has not come about.
+    /// Builds the summary; nil for a refused contract.
     init?(_ one: FamilyContract, _ visit: Visit) {
         guard one.state != .refused else { return nil }
         let (format, schedule) = (visit.format, one.split?.months ?? [])

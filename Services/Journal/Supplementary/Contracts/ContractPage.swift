@@ -5,13 +5,13 @@ import Kernel
 import Postgres
 import Web
 
-/// The card of a contract: what it says and costs, how it is agreed to or refused, and how the family has rated the programme (SE-16 to
-/// SE-21, CE-7, CE-10). It prints as the contract.
+/// A family's page of one contract, which also prints as the contract (SE-16 to SE-21, CE-7, CE-10).
+/// It shows the terms and cost, the forms to agree or refuse, and the family's rating of the programme.
 struct ContractPage: Page {
-    /// The parent's yes to a greater part.
+    /// The form by which a parent agrees to pay a greater part.
     struct Consent: Encodable, Sendable, Equatable {
         let action: String
-        /// The field that names the part which he has read.
+        /// The name of the hidden field that carries the sum that the parent saw.
         let name: String
         let value: String
         let button: String
@@ -24,35 +24,35 @@ struct ContractPage: Page {
     let accent: String
     let done: String?
     let state: Tag
-    /// What comes next by itself, or why it ended.
+    /// The text on what happens to the contract next, or why it ended.
     let next: String?
     let organisation: String
     let programme: String
     let group: String
     let days: String
     let certificate: String
-    /// How it came about.
+    /// How the contract was made: by application, by the organisation's enrolment, or by prolongation.
     let origin: String
     let refusal: Confirmation?
-    /// How the family has rated it; empty until it has.
+    /// The family's rating of the programme; empty until it has rated.
     let scores: [RatingScore]
     let hasScores: Bool
-    /// Where it is rated.
+    /// The URL of the rating page.
     let rating: String
     let mayRate: Bool
-    /// Until when.
+    /// The last day for rating, as text.
     let rateUntil: String
-    /// On paper: what the document is, with its day.
+    /// The heading of the printed contract, with its date.
     let heading: String
     /// Whether `next` is a question to the family.
     let isAsked: Bool
     let consent: Consent?
     let money: ContractMoney?
     let organisationAddress: String?
-    /// Who applied or agreed; nil where no parent was asked.
+    /// The name of the guardian who applied or agreed; nil when no guardian was asked.
     let guardian: String?
     let certificatePage: String
-    /// Why it ends on 31 December although the group goes on.
+    /// The note on why the contract ends on 31 December although the group goes on.
     let yearsEnd: String?
 }
 
@@ -61,11 +61,11 @@ extension ContractPage {
         let child: ChildRecord
         let contract: StudyContract
         let group: AppliedGroup
-        /// Nil for a contract that prolongs another.
+        /// The application that led to the contract; nil for a contract that prolongs another.
         let application: StudyApplication?
         let rating: ProgrammeRating?
         let mayDecide: Bool
-        /// The certificate's, which the keeper may have corrected since.
+        /// The certificate's current number, which the keeper may have corrected since the contract was made.
         let number: String?
         let organisation: Organisation
         let guardian: String?
@@ -131,10 +131,10 @@ extension ContractPage {
         yearsEnd = Self.yearsEnd(own, visit)
     }
 
-    /// With its year, for paper outlives it.
+    /// Formats a date always with its year, since a printed contract outlives the current year.
     private static func dated(_ day: Day, _ visit: Visit) -> String { visit.format.date(day, thisYear: day.year - 1) }
 
-    /// A contract lies within one year.
+    /// Formats the contract's dates with the year once, since a contract lies within one year.
     private static func days(_ term: StudyTerm, _ visit: Visit) -> String {
         "\(visit.format.date(term.starts)) – \(dated(term.ends, visit))"
     }

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Frees the places for which no parent has said yes in time, and sends Ledger the requests that it has not answered.
+/// The scheduled job that closes contracts whose parents did not consent in time, and resends requests to Ledger.
 struct ContractRound: RepeatedWork {
     static let name = "contracts"
     let database: Database
@@ -16,7 +16,7 @@ struct ContractRound: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: how many contracts were closed and requests sent.
+    /// Runs the job once, and returns how many contracts were closed plus how many requests were sent.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let due = try await database.read { tx in

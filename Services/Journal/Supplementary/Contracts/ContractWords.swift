@@ -29,7 +29,7 @@ enum ContractWords {
         }
     }
 
-    /// What an organisation reads beside a contract's state: until when it waits or goes on, or why it ended.
+    /// Returns the note that an organisation sees beside a contract's state: a deadline, a last day, or why it ended.
     static func forOrganisation(_ contract: StudyContract, on today: Day, _ visit: Visit) -> String? {
         let term = contract.term
         if let failure = contract.failure ?? (term.isUnanswered(on: today) ? .unanswered : nil) { return why(failure, visit) }
@@ -54,13 +54,13 @@ enum ContractWords {
         }
     }
 
-    /// `1 сентября – 31 декабря 2025`: the year where it is not this one.
+    /// Returns a range of days as text, with the year unless it is the current one: `1 сентября – 31 декабря 2025`.
     static func days(_ first: Day, _ last: Day, _ visit: Visit) -> String {
         let year = visit.today.year
         return "\(visit.format.date(first, thisYear: year)) – \(visit.format.date(last, thisYear: year))"
     }
 
-    /// What came of a form.
+    /// The outcome of a form, which the redirect passes to the next page as `done`.
     enum Outcome: String, CaseIterable {
         case applied, withdrawn, refused, terminated, over, rated
         case confirmed, rejected, decided, inactive, full, learns, ended, closed
@@ -68,10 +68,11 @@ enum ContractWords {
     }
 
     static let outcome = Input.choice("done", of: Outcome.allCases)
-    /// Beside `done=confirmed`, `terminated` or `closed`, which programs read: it does not take effect today.
+    /// The query parameter that says that the outcome does not take effect today.
+    /// It accompanies `done=confirmed`, `terminated` or `closed`, the values that API clients read.
     static let detail = Input.choice("detail", of: [Outcome.held, .ending])
 
-    /// What an address behind a form says when it was done.
+    /// Returns the message for the outcome in the request's query; nil when there is none.
     static func done(_ visit: Visit) -> String? { (visit.query(detail) ?? visit.query(outcome)).map { text($0, visit) } }
 
     static func text(_ outcome: Outcome, _ visit: Visit) -> String {

@@ -10,7 +10,7 @@ struct ContractsPage: Page {
     enum Tab: String, CaseIterable, Sendable {
         case confirmed, waiting, active, archive
 
-        /// Where a contract stands.
+        /// Creates the tab under which a contract in this state is listed.
         init(_ state: StudyTerm.State) {
             switch state {
             case .waitsForLedger, .waitsForParent, .awaiting: self = .waiting
@@ -37,11 +37,11 @@ struct ContractsPage: Page {
         /// Organisation, group and days.
         let detail: String
         let state: Tag
-        /// Of a contract: what the family is asked and until when, or else who pays how much.
+        /// For a contract, the pending question to the family with its deadline, or else who pays how much.
         var note: String?
     }
 
-    /// A child's certificate, and where it is settled.
+    /// A link to a child's certificate page, with whether the certificate is active.
     struct Certificate: Encodable, Sendable, Equatable {
         let name: String
         let address: String
@@ -55,7 +55,7 @@ struct ContractsPage: Page {
     let tabs: LinkRow
     let rows: [Row]
     let isEmpty: Bool
-    /// Where the reader may settle something.
+    /// The certificates of the children for whom the user may decide.
     let certificates: [Certificate]
     let hasCertificates: Bool
     let hasInactive: Bool
@@ -66,7 +66,7 @@ extension ContractsPage {
 
     private struct Reading {
         let children: [ChildRecord]
-        /// For whom he decides.
+        /// The children for whom the user may decide.
         let own: Set<UUID>
         let applications: [StudyApplication]
         let contracts: [StudyContract]

@@ -3,8 +3,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A contract comes into being, and with it a place in the learning group, from its first day to its last: lessons, timetable and
-/// absence follow from that, as for clubs. Where a certificate pays, the place is only held until Ledger has answered (CE-7).
+/// Creates a contract and puts the child into the study group from its first day to its last.
+///
+/// Lessons, timetable and absence follow from that membership, as for clubs. Where a certificate pays, the place is
+/// only held until Ledger has answered (CE-7).
 struct EnrolChild {
     /// Why no contract was made.
     enum Refused: Error {
@@ -20,17 +22,17 @@ struct EnrolChild {
     let certificate: String
     let fullName: String
     var application: UUID? = nil
-    /// The contract that it prolongs.
+    /// The identifier of the contract that this one prolongs; nil for a first contract.
     var follows: UUID? = nil
     let term: StudyTerm
     let by: UUID
-    /// The most that the family has agreed to pay, and who agreed.
+    /// The maximum that the family has agreed to pay; `guardian` is the one who agreed.
     var agreedPart = Money.zero
     var guardian: UUID? = nil
     /// How many free programmes the child may have at a time in the contract's year; nil where nobody has set it.
     var programmes: Int? = nil
 
-    /// - Throws: ``Refused``, with the transaction as it was.
+    /// Creates the contract, or throws ``Refused`` and leaves the transaction usable and unchanged.
     func run(at now: Date, in transaction: borrowing Transaction) throws {
         try StudyGroups.lock(group.organisationID, in: transaction)
         if let programmes, group.isFree {
@@ -66,8 +68,8 @@ struct EnrolChild {
             """)
     }
 
-    /// Puts a child into the learning group for the days of his contracts that begin on a day or later. There are several when
-    /// Ledger's answer about an earlier one comes last.
+    /// Puts a child into the study group for the days of his contracts that begin on `day` or later.
+    /// There are several such contracts when Ledger's answer about an earlier one comes last.
     static func seat(_ child: UUID, in group: AppliedGroup, from day: Day, in transaction: borrowing Transaction) throws {
         // The learning group is there since somebody wrote the group of the programme; a list may have brought it without.
         _ = try StudyGroups.found(

@@ -7,8 +7,8 @@ import Postgres
 
 /// Builds and publishes `EnrolmentChanged` events for contracts and rejected applications.
 ///
-/// A contract that only holds a place is no enrolment. Nothing is said of it, unless the organisation takes its confirmation back: that
-/// is a rejection.
+/// A contract that only holds a place is not an enrolment and publishes nothing, unless the organisation takes its
+/// confirmation back, which is published as a rejection.
 enum EnrolmentStates {
     private static let columns: SQL = """
         select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state,
@@ -77,9 +77,9 @@ enum EnrolmentStates {
         try states("\(after)::uuid is null or e.id > \(after)::uuid order by e.id limit \(limit)", in: transaction)
     }
 
-    /// Publishes every enrolment and group that has changed since it was last published, and what those contracts ask of Ledger.
+    /// Publishes the enrolments and groups changed since their last publication, and their funding requests.
     ///
-    /// - Parameter school: whose groups; nil for all.
+    /// - Parameter school: the school whose groups are published; nil for all schools.
     static func tell(groupsOf school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let contracts = try transaction.rows(
             """

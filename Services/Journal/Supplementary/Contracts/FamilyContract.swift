@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// A contract as its family's pages read it: with its group, on the organisation's day.
+/// A contract with its group and today's date in the organisation's time zone, for the family's pages.
 struct FamilyContract: Sendable {
     let contract: StudyContract
     let group: AppliedGroup
@@ -17,7 +17,7 @@ struct FamilyContract: Sendable {
     var isOver: Bool { [.finished, .terminated, .refused].contains(state) }
     var address: String { Routes.address("/journal/children/{child}/contracts/{contract}", contract.childID, contract.id) }
 
-    /// Ledger's split, where it stands or waits for the parent's yes.
+    /// Ledger's split of the price; nil unless money was reserved or the split awaits the parent's consent.
     var split: FundingChanged? {
         guard let funding = contract.funding, state != .refused, funding.wasReserved || state == .waitsForParent else { return nil }
         return funding.answer
@@ -35,7 +35,7 @@ struct FamilyContract: Sendable {
         ).price
     }
 
-    /// Who pays how much, in a line of a list; nil where Ledger has not said.
+    /// Returns one line on who pays how much; nil when there is no split or the contract is over.
     func parts(_ visit: Visit) -> String? {
         guard let split, !isOver else { return nil }
         let certificate = visit.format.money(split.certificatePart)
@@ -43,7 +43,7 @@ struct FamilyContract: Sendable {
         return visit.tr("The certificate pays %@, the parents %@.", certificate, visit.format.money(split.parentsPart))
     }
 
-    /// What the family is asked and until when; nil where nothing waits for it.
+    /// Returns the question that awaits the family's answer, with its deadline; nil when there is none.
     func question(_ visit: Visit) -> String? {
         let term = contract.term
         if state == .waitsForParent, let until = term.consentUntil, let split {
@@ -61,7 +61,7 @@ struct FamilyContract: Sendable {
         return [silence, parts(visit)].compactMap(\.self).joined(separator: " ")
     }
 
-    /// When ending it today takes effect, and what that costs (CE-10).
+    /// Returns the text on when the contract would end if ended today, and what is paid or returned (CE-10).
     func costOfEnding(_ visit: Visit) -> String {
         let lastDay = contract.lastDay(ifEndedOn: today)
         var words = lastDay.map { [visit.tr("Study goes on until %@: this month is paid in full.", visit.format.date($0))] } ?? []

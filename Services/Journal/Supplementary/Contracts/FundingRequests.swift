@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Builds and publishes `FundingRequested`, the whole of what a contract asks of Ledger.
+/// Builds and publishes `FundingRequested`, which carries the full state of a contract's request to Ledger.
 enum FundingRequests {
     /// After this many seconds without an answer a request is sent again: Ledger may not have had its queue yet.
     static let patience: TimeInterval = 15 * 60
@@ -43,9 +43,9 @@ enum FundingRequests {
         try send("contract_id = any(\(contracts)) and told_version < version order by contract_id for update", Date(), transaction, outbox)
     }
 
-    /// Publishes a portion of the requests of inherited contracts, and of those that have no answer.
+    /// Publishes one batch of overdue requests: unanswered ones, and those of contracts older than certificate payment.
     ///
-    /// - Returns: how many were sent.
+    /// - Returns: how many requests were sent.
     static func tellOverdue(of chosen: ItemFilter = .all, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int
     {
         let unanswered: SQL = """
@@ -55,8 +55,10 @@ enum FundingRequests {
         return try tellInherited(of: chosen, at: now, in: transaction, outbox: outbox) + send(unanswered, now, transaction, outbox)
     }
 
-    /// Ledger decides once about an inherited contract, by the balance that it finds. So the request waits until the certificate has
-    /// a nominal. Months that end before that are not paid, and a contract that ends before that is never asked for.
+    /// Publishes the first requests of inherited contracts, those that predate payment by certificates.
+    ///
+    /// Ledger decides once, by the balance that it finds, so a request waits until the certificate has a nominal.
+    /// Months that end before then are not paid, and a contract that ends before then is never requested.
     private static func tellInherited(of chosen: ItemFilter, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws
         -> Int
     {
@@ -82,7 +84,8 @@ enum FundingRequests {
         return ready.isEmpty ? 0 : try send("contract_id = any(\(ready.map(\.0)))", now, transaction, outbox)
     }
 
-    /// Inherits the contracts that a copy of the earlier version made between the migration and its restart, each from the next month.
+    /// Adds funding to contracts that an instance of the older version made between the migration and its restart.
+    /// The certificate pays for each from the month after it was made.
     private static func inheritLatecomers(of chosen: ItemFilter, in transaction: borrowing Transaction) throws {
         let made = try transaction.rows(
             """
@@ -126,7 +129,7 @@ enum FundingRequests {
         return sent.count
     }
 
-    /// Gives inherited contracts the hours of their groups.
+    /// Fills in the academic hours that inherited contracts lack, from their groups.
     private static func countHours(ofGroups ids: [UUID], in transaction: borrowing Transaction) throws {
         let groups = Array(try AppliedGroup.all(ids, in: transaction).values)
         guard !groups.isEmpty else { return }

@@ -6,10 +6,11 @@ import Messaging
 import Postgres
 import Web
 
-/// An organisation prolongs contracts into the next financial year without the families, who may object for seven days (SE-14, SE-16).
+/// Prolongs an organisation's contracts into the next financial year without asking the families.
+/// A family may object for seven days (SE-14, SE-16).
 struct ProlongContracts {
     let organisation: UUID
-    /// One alone; nil for all that can be prolonged.
+    /// The single contract to prolong; nil for all that can be prolonged.
     var only: UUID? = nil
     let by: UUID
 
@@ -17,13 +18,13 @@ struct ProlongContracts {
         var count = 0
         /// How many of the prolonged ones wait for Ledger.
         var held = 0
-        /// For how many there was no place.
+        /// How many contracts were not prolonged because their group was full.
         var full = 0
-        /// How many children have all the programmes that the budget pays.
+        /// How many contracts were not prolonged because the child is at the limit of free programmes.
         var over = 0
     }
 
-    /// Each is prolonged once, however often this runs; a prolongation that got no money can be made again.
+    /// Prolongs each eligible contract once, however often this runs; one whose funding failed can be prolonged again.
     func run(at now: Date, in transaction: borrowing Transaction) throws -> Outcome {
         try StudyGroups.lock(organisation, in: transaction)
         let oldest = SchoolZone.moscow.day(of: now) - StudyTerm.daysAfter - 1
@@ -67,7 +68,7 @@ struct ProlongContracts {
 
 /// What an organisation does about its contracts: it prolongs them, and ends them with a reason.
 struct KeepContracts {
-    /// The one that is prolonged; all are when it is not sent.
+    /// The contract to prolong; without this field all eligible contracts are prolonged.
     static let contract = Input.identifier("contract").optional
 
     let database: Database

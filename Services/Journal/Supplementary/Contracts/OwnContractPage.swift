@@ -5,13 +5,13 @@ import Kernel
 import Postgres
 import Web
 
-/// One contract as its organisation reads it: who pays what in which month, and where an undelivered share is recorded (CE-10).
+/// An organisation's page of one contract: the payments by month, and a form for undelivered shares (CE-10).
 struct OwnContractPage: Page {
     struct Month: Encodable, Sendable, Equatable {
         let title: String
         let certificate: String
         let parents: String
-        /// Whether the certificate has paid it, and how much of it was not delivered.
+        /// A note on whether the certificate has paid for the month, and how much of the month was not delivered.
         let note: String
     }
 
@@ -22,7 +22,7 @@ struct OwnContractPage: Page {
         let isOpen: Bool
     }
 
-    /// What the family has sent with its application (ID-39).
+    /// The personal data that the family shared with its application (ID-39).
     struct Sent: Encodable, Sendable, Equatable {
         let lines: [DataLine]
     }
@@ -36,9 +36,9 @@ struct OwnContractPage: Page {
     let done: String?
     let notes: [String]
     let lines: [DataLine]
-    /// Less what has gone back.
+    /// The monthly payments, net of refunds.
     let months: [Month]
-    /// Nil while no month has begun.
+    /// The form that records an undelivered share; nil until a funded month has begun.
     let share: Share?
     let sent: Sent?
 }

@@ -12,7 +12,7 @@ struct RecordUndelivered {
         let month = Input.day("month", .tr("Month"))
         let percent = Input.whole(
             "percent", .tr("Not delivered, %"), in: 1...100, hint: .tr("Of the whole month. It can be raised later, but not lowered."))
-        /// For every contract of the group that has this month.
+        /// Whether the share applies to every contract of the group that has this month.
         let isForGroup = Input.tick("whole-group")
     }
 
@@ -20,7 +20,7 @@ struct RecordUndelivered {
     let database: Database
     let outbox: Outbox
 
-    /// The months of a contract that have begun and were paid for.
+    /// Returns the contract's funded months that have begun.
     static func months(of contract: StudyContract, on today: Day) -> [Day] {
         guard contract.term.waitsFor == nil, contract.term.closedAs != .refused, let funding = contract.funding, funding.wasReserved
         else { return [] }
@@ -50,7 +50,7 @@ struct RecordUndelivered {
         return .seeOther(Routes.address("/journal/schools/{school}/study-contracts/{contract}", school, id, query: ["done": "share"]))
     }
 
-    /// - Returns: the contracts that have the month and had a smaller share in it.
+    /// Raises the month's undelivered share on the contracts where it is smaller, and returns their identifiers.
     private static func raise(
         _ contracts: [StudyContract], to share: UndeliveredShare, on today: Day, in transaction: borrowing Transaction
     ) throws -> [UUID] {

@@ -9,10 +9,10 @@ struct StudyContract: Sendable, Equatable {
     let groupID: UUID
     let organisationID: UUID
     let childID: UUID
-    /// As the family gave them.
+    /// The certificate's number, which like `fullName` is as the family gave it.
     let certificate: String
     let fullName: String
-    /// Nil for a contract that prolongs another.
+    /// The application that led to the contract; nil for a contract that prolongs another.
     let applicationID: UUID?
     let term: StudyTerm
     let madeAt: Date
@@ -20,28 +20,28 @@ struct StudyContract: Sendable, Equatable {
     let isClosedByFamily: Bool
     /// Why it was ended.
     let reason: String?
-    /// Whether another one has prolonged it.
+    /// Whether a later contract prolongs this one.
     let isProlonged: Bool
-    /// The programme's when the contract was made; later changes of the programme do not reach it.
+    /// How the programme was paid for when the contract was made; later changes of the programme do not affect it.
     let payment: Programme.Payment
-    /// Likewise: from the group's first day to its last.
+    /// The price of the group's whole period, fixed when the contract was made.
     let wholePrice: Money
-    /// Nil where no money of a certificate moves.
+    /// The certificate's funding; nil when no certificate pays.
     let funding: ContractFunding?
-    /// Why it was closed, where no person closed it.
+    /// Why the system closed the contract; nil if it is open or a person closed it.
     let failure: ContractFailure?
 
-    /// The last day on which a contract that the statement calls `c` holds; null for one that has ended at once.
+    /// The SQL for the last valid day of the contract aliased as `c`; null for one that was ended at once.
     static let holdsUntil: SQL = "(case when c.closed_on is null then c.ends_on else c.last_on end)"
 
-    /// Until when study goes on if it is ended on a day: a month that the certificate has paid is studied to its end (CE-10).
-    /// Nil where it ends at once.
+    /// Returns the last day of study if the contract is ended on `day`; nil when it ends at once.
+    /// A month that the certificate has paid for is studied to its end (CE-10).
     func lastDay(ifEndedOn day: Day) -> Day? {
         guard let funding, term.end(on: day) == .terminated, funding.chargedFrom ?? day <= day else { return nil }
         return min(term.ends, ContractPrice.lastDay(ofMonth: day))
     }
 
-    /// The newest first.
+    /// Returns the contracts that meet a condition on the alias `c`, the latest start first.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [StudyContract] {
         try transaction.records(
             """
@@ -62,7 +62,7 @@ struct StudyContract: Sendable, Equatable {
         return Set(people)
     }
 
-    /// How many other programmes a child has free of charge on some of these days (SE-02).
+    /// Returns how many other free programmes the child has on any day of the term (SE-02).
     static func freeProgrammes(
         of child: UUID, besides programme: UUID, during term: StudyTerm, in transaction: borrowing Transaction
     ) throws -> Int {
@@ -74,7 +74,7 @@ struct StudyContract: Sendable, Equatable {
             """, as: Int.self) ?? 0
     }
 
-    /// A contract as it is once nobody else changes its organisation's groups and contracts.
+    /// Takes the lock on the organisation's groups and contracts, then reads the contract; nil if there is none.
     static func locked(_ id: UUID, in transaction: borrowing Transaction) throws -> StudyContract? {
         guard let organisation = try transaction.first("select organisation_id from study_contract where id = \(id)", as: UUID.self)
         else { return nil }

@@ -1,17 +1,17 @@
 import Kernel
 
-/// From when until when a contract holds, and what has become of it (SE-14 to SE-19): a rule without I/O.
+/// A contract's dates and the state that follows from them (SE-14 to SE-19), as pure logic without I/O.
 ///
-/// A state follows from the days, so nothing has to happen at night for a contract to be accepted, to begin or to end.
+/// The state is computed from the dates, so no nightly job has to accept, begin or end a contract.
 struct StudyTerm: Sendable, Equatable {
     enum State: String, Sendable, CaseIterable {
         /// The place is held until Ledger has reserved the money.
         case waitsForLedger
-        /// The place is held until the parent says yes to a greater part than he had agreed to.
+        /// The place is held until the parent consents to a greater part than he had agreed to.
         case waitsForParent
         /// Prolonged, and the family may still object.
         case awaiting
-        /// It begins later.
+        /// The contract is accepted, and study begins later.
         case accepted
         case active
         /// Terminated, and study goes on until the month's end (CE-10).
@@ -28,33 +28,35 @@ struct StudyTerm: Sendable, Equatable {
         case terminated
     }
 
-    /// Whose word is missing before the child is enrolled (CE-7).
+    /// Whose answer is awaited before the child is enrolled (CE-7).
     enum Wait: String, Sendable {
         case ledger, parent
     }
 
-    /// After Ledger's answer, for the parent's yes; the last of them counts.
+    /// How many days after Ledger's answer the parent has to consent, the last one included.
     static let daysToConsent = 7
-    /// After a prolongation; the last of them counts (SE-17).
+    /// How many days after a prolongation the family has to object, the last one included (SE-17).
     static let daysToObject = 7
-    /// How long before its last day, and after it, a contract is prolonged.
+    /// How many days before and after its last day a contract can be prolonged.
     static let (daysBefore, daysAfter) = (60, 31)
 
     let starts: Day
     let ends: Day
-    /// The last day on which the family may object; nil where it has applied itself.
+    /// The last day on which the family may object to a prolongation; nil for a first contract.
     var objectionUntil: Day? = nil
-    /// The day on which it was ended, and from which it holds no more unless it has a ``lastOn``; nil where it ends by itself.
+    /// The day on which the contract was ended early; nil when it runs to its end.
+    /// It is void from that day unless it has a ``lastOn``.
     var closedOn: Day? = nil
     var closedAs: End? = nil
     /// The last day of study, where a termination takes effect at the month's end.
     var lastOn: Day? = nil
-    /// Nil once the child is enrolled. It stays on a contract that was closed before that.
+    /// Whose answer the contract awaits; nil once the child is enrolled.
+    /// It stays set on a contract that was closed before the enrolment.
     var waitsFor: Wait? = nil
-    /// The last day for the parent's yes.
+    /// The last day for the parent's consent.
     var consentUntil: Day? = nil
 
-    /// What it is on a day, today or later.
+    /// Returns the contract's state on a day, which must be today or later.
     func state(on day: Day) -> State {
         switch closedAs {
         case .refused: return .refused
@@ -71,10 +73,10 @@ struct StudyTerm: Sendable, Equatable {
         return day < starts ? .accepted : .active
     }
 
-    /// Whether the time for the parent's yes has passed. ``ContractRound`` then closes it.
+    /// Whether the deadline for the parent's consent has passed; ``ContractRound`` then closes the contract.
     func isUnanswered(on day: Day) -> Bool { closedAs == nil && consentUntil.map { day > $0 } == true }
 
-    /// What it becomes when somebody ends it on a day; nil when there is nothing left to end.
+    /// Returns how the contract would end if somebody ended it on the day; nil when there is nothing left to end.
     func end(on day: Day) -> End? {
         switch state(on: day) {
         case .waitsForLedger, .waitsForParent, .awaiting, .accepted: .refused
@@ -83,13 +85,14 @@ struct StudyTerm: Sendable, Equatable {
         }
     }
 
-    /// The first contract of whoever is enrolled today; nil when study is over.
+    /// Returns the term of a contract made today, up to the year's end at most; nil when the group's study is over.
     static func first(groupStarts: Day, groupEnds: Day, on today: Day) -> StudyTerm? {
         let starts = max(groupStarts, today)
         return starts > groupEnds ? nil : StudyTerm(starts: starts, ends: min(groupEnds, lastDay(of: starts.year)))
     }
 
-    /// The contract that prolongs this one (SE-14); nil when study ends with this one, or when it is too early or too late for it.
+    /// Returns the term of the contract that prolongs this one (SE-14).
+    /// It is nil when study ends with this contract, or when it is too early or too late to prolong.
     func prolonged(groupEnds: Day, on today: Day) -> StudyTerm? {
         guard [.active, .finished].contains(state(on: today)), (ends - Self.daysBefore...ends + Self.daysAfter).contains(today) else {
             return nil
@@ -99,7 +102,7 @@ struct StudyTerm: Sendable, Equatable {
         return StudyTerm(starts: next, ends: min(groupEnds, Self.lastDay(of: next.year)), objectionUntil: today + Self.daysToObject)
     }
 
-    /// A financial year is a calendar year.
+    /// Returns the last day of a financial year, which is 31 December.
     private static func lastDay(of year: Int) -> Day { (Day(year: year + 1, month: 1, day: 1) ?? Day(daysSince1970: 0)) - 1 }
 
     // MARK: - Rating
@@ -107,8 +110,8 @@ struct StudyTerm: Sendable, Equatable {
     /// The day of termination or end.
     private var over: Day { lastOn ?? closedOn ?? ends }
 
-    /// The last day on which the programme can be rated: within a month, of which the day of termination or end is the first (SE-19).
-    /// Nil where nobody studied.
+    /// The last day on which the family can rate the programme; nil if the child never studied (SE-19).
+    /// Rating is open for a month, whose first day is the day of termination or end.
     var ratedUntil: Day? {
         guard closedAs != .refused, waitsFor == nil else { return nil }
         let (year, month) = over.month == 12 ? (over.year + 1, 1) : (over.year, over.month + 1)

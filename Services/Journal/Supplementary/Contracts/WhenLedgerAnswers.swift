@@ -4,12 +4,13 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps what Ledger says about a contract's money, and enrols the child, asks the parent or frees the place (CE-7).
+/// Stores Ledger's answer on a contract's funding, then enrols the child, asks the parent or frees the place (CE-7).
 enum WhenLedgerAnswers {
     static let hearing = Hearing(
         queue: "journal.funding", [.each(FundingChanged.self) { try react(to: $0.event, version: $0.version, at: Date(), in: $1, $2) }])
 
-    /// An answer about a contract that is closed meanwhile is only kept: the request that closes it is on its way to Ledger.
+    /// Stores the answer and acts on it.
+    /// For a contract closed meanwhile it is only stored, since the request that closes it is on its way to Ledger.
     static func react(to answer: FundingChanged, version: Int64, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard let contract = try StudyContract.locked(answer.contractID, in: tx) else { return }
         let reserved = answer.state == .reserved ? answer.certificatePart : nil

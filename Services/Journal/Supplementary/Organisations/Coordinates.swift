@@ -7,14 +7,14 @@ struct Coordinates: Sendable, Equatable {
     let latitude: Double
     let longitude: Double
 
-    /// Nil for what lies nowhere on the globe, and where one of the two is missing.
+    /// Fails when either value is missing or out of range.
     init?(_ latitude: Double?, _ longitude: Double?) {
         guard let latitude, let longitude, (-90...90).contains(latitude), (-180...180).contains(longitude) else { return nil }
         self.latitude = latitude
         self.longitude = longitude
     }
 
-    /// Reads what maps give to be copied: `55.751244, 37.618423`.
+    /// Parses coordinates as map applications copy them: `55.751244, 37.618423`.
     init?(_ typed: String) {
         let parts = typed.split { $0.isWhitespace || $0 == "," || $0 == ";" }
         guard parts.count == 2, parts.allSatisfy({ $0.utf8.allSatisfy { (48...57).contains($0) || $0 == 45 || $0 == 46 } }) else {
@@ -23,12 +23,12 @@ struct Coordinates: Sendable, Equatable {
         self.init(Double(parts[0]), Double(parts[1]))
     }
 
-    /// `55.7512, 37.6184`: to some ten metres.
+    /// The coordinates rounded to about ten metres: `55.7512, 37.6184`.
     var text: String { "\(Self.short(latitude)), \(Self.short(longitude))" }
 
     private static func short(_ degrees: Double) -> String { "\((degrees * 10_000).rounded() / 10_000)" }
 
-    /// Along the surface, in kilometres.
+    /// Returns the great-circle distance to another point, in kilometres.
     func kilometres(to other: Coordinates) -> Double {
         func radians(_ degrees: Double) -> Double { degrees * .pi / 180 }
         let (up, aside) = (sin(radians(other.latitude - latitude) / 2), sin(radians(other.longitude - longitude) / 2))
@@ -38,7 +38,7 @@ struct Coordinates: Sendable, Equatable {
 
     private static let radius = 6371.0
 
-    /// The same from a place to the organisation that a statement calls `o`; null where either lies nowhere.
+    /// Returns the SQL for the kilometres from a place to the organisation aliased as `o`; null if either is unknown.
     static func kilometres(from place: Coordinates?) -> SQL {
         let (latitude, longitude) = (place?.latitude, place?.longitude)
         // `least` passes over null: it would make half the globe of what lies nowhere.
@@ -51,7 +51,7 @@ struct Coordinates: Sendable, Equatable {
 }
 
 extension Input<Coordinates?> {
-    /// A place as a map gives it to be copied; nil where nothing is typed.
+    /// Returns an optional field for coordinates as map applications copy them.
     static func coordinates(_ label: Phrase, hint: Phrase) -> Input {
         Input<String>.line("coordinates", label, maximumLength: 200, hint: hint).assisted(placeholder: .verbatim("55.7512, 37.6184"))
             .converted(.tr("Two numbers are expected, as in 55.7512, 37.6184."), read: { Coordinates($0) }, written: \.text).optional

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where an organisation says what families read about it.
+/// The page where an organisation edits its public description.
 struct DescribeOrganisationPage: Page {
     static let template = "programmes/describe"
     let title: String

@@ -4,17 +4,17 @@ import Kernel
 import Postgres
 import Web
 
-/// A school that Identity knows, as families read about it (SE-09). Its name is Directory's.
+/// The public description of a school or other organisation (SE-09); its name comes from `Directory`.
 struct Organisation: Sendable, Equatable, Identifiable {
     let id: UUID
     var about = ""
     var address = ""
-    /// Nil without coordinates; a search by distance then does not find it.
+    /// The organisation's coordinates; without them a search by distance does not find it.
     var place: Coordinates?
     var phone = ""
     var site = ""
     var municipality = ""
-    /// Whether families find it.
+    /// Whether the organisation is visible to families.
     var isOpen = false
 
     /// The address of its page for families, with the child for whom they search.
@@ -28,7 +28,7 @@ struct Organisation: Sendable, Equatable, Identifiable {
             """, as: Organisation.self)
     }
 
-    /// Those that families find.
+    /// Returns the organisations that are visible to families.
     static func open(in transaction: borrowing Transaction) throws -> [Organisation] { try found("is_open", in: transaction) }
 
     /// The municipalities that open organisations name, in the order of the alphabet.
@@ -38,7 +38,7 @@ struct Organisation: Sendable, Equatable, Identifiable {
         return names.sorted()
     }
 
-    /// What is written about a school; nothing yet, where nobody has written.
+    /// Returns a school's description, or an empty one when none is stored.
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> Organisation {
         try found("id = \(school)", in: transaction).first ?? Organisation(id: school)
     }
@@ -70,10 +70,10 @@ extension Organisation {
     struct Search: Sendable, Equatable {
         var words = ""
         var municipality: String?
-        /// Of one of its programmes.
+        /// A direction that at least one of the organisation's published programmes must have.
         var direction: Programme.Direction?
         var near: Coordinates?
-        /// Kilometres from there.
+        /// The maximum distance from `near`, in kilometres.
         var within: Int?
 
         struct Found: Sendable, Equatable {
@@ -82,7 +82,7 @@ extension Organisation {
             let kilometres: Double?
         }
 
-        /// The nearest first where it is known from where; else by name.
+        /// Returns the matching organisations, nearest first when `near` is set, otherwise by name.
         func run(in transaction: borrowing Transaction) throws -> [Found] {
             let open = try Organisation.open(in: transaction)
             let names = try Organisation.names(of: open.map(\.id), in: transaction)

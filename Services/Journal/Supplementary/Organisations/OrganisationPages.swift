@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The organisations that teach beyond the school (SE-09).
+/// The page where families search the organisations of supplementary education (SE-09).
 struct OrganisationsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
@@ -82,7 +82,7 @@ struct OrganisationPage: Page {
     let address: String?
     let distance: String?
     let phone: String?
-    /// As a telephone dials it.
+    /// The phone number with only its digits and plus, for a `tel:` link.
     let number: String?
     let site: String?
     let programmes: [Row]

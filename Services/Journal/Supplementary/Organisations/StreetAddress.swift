@@ -3,9 +3,9 @@ import Kernel
 
 /// An address as people write it, «г. Речной, ул. Лесная, д. 12, кв. 3», read as far as is needed to find neighbours.
 struct StreetAddress: Sendable, Equatable {
-    /// The names before the house, the street's last: «речной», «лесная».
+    /// The place names before the house number, the street's name last: «речной», «лесная».
     let names: [String]
-    /// «улица», «переулок»; nil where it is not said.
+    /// The kind of street, such as «улица» or «переулок»; nil when the address omits it.
     let kind: String?
     let house: Int?
 
@@ -15,14 +15,14 @@ struct StreetAddress: Sendable, Equatable {
         "пл": "площадь", "площадь": "площадь", "наб": "набережная", "набережная": "набережная", "мкр": "микрорайон",
         "микрорайон": "микрорайон",
     ]
-    /// Words that name nothing, and what is left of «пр-т» and «1-я».
+    /// The words to ignore, such as «город» and «дом», and the leftovers of «пр-т» and «1-я».
     private static let fillers: Set = [
         "г", "город", "с", "село", "п", "пос", "поселок", "район", "обл", "область", "д", "дом", "им", "имени", "т", "кт", "я", "й", "ая",
     ]
-    /// What follows these lies inside a house.
+    /// The words that begin a location inside a house, such as a flat; the text from there on is ignored.
     private static let inner: Set = ["кв", "квартира", "корп", "корпус", "стр", "строение", "офис", "каб", "кабинет", "подъезд", "этаж"]
 
-    /// Nil for a text that names no street.
+    /// Parses an address; nil for a text that names no street.
     init?(_ text: String) {
         var words = Array(text.foldedWords.prefix { !Self.inner.contains($0) }.filter { !Self.fillers.contains($0) })
         func isNumber(_ word: String) -> Bool { word.first?.isNumber ?? false }
@@ -50,10 +50,11 @@ struct StreetAddress: Sendable, Equatable {
         (kind == nil || other.kind == nil || kind == other.kind) && zip(names.reversed(), other.names.reversed()).allSatisfy { $0 == $1 }
     }
 
-    /// Organisations that lie farther apart, in kilometres, are in different streets of one name.
+    /// The distance in kilometres beyond which two organisations count as being in different streets of one name.
     private static let longestStreet = 10.0
 
-    /// The organisation of this street with the nearest house number. Nil where there is none, or the street may be in two towns.
+    /// Returns the organisation in this street with the nearest house number.
+    /// The result is nil when there is none, or when the street's name may belong to two towns.
     func neighbour(among organisations: [Organisation]) -> Organisation? {
         let inStreet = organisations.compactMap { one -> (organisation: Organisation, place: Coordinates, house: Int?)? in
             guard let place = one.place, let address = StreetAddress(one.address), sharesStreet(with: address) else { return nil }

@@ -4,10 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// What a child has in his week already: lessons of his class, programmes, clubs and courses (DO-4).
+/// The weekly hours at which a child is already busy with lessons, programmes, clubs and courses (DO-4).
 struct BusyHours: Sendable {
     private struct Hour: Sendable {
-        /// Nil for a lesson of the class.
+        /// The study group that meets at this hour; nil for a lesson of the class.
         let group: UUID?
         let weekday: Int
         let starts: TimeOfDay
@@ -19,7 +19,7 @@ struct BusyHours: Sendable {
 
     private let hours: [Hour]
 
-    /// Two weeks, for some lessons are held in every other one.
+    /// How many days ahead are examined: two weeks, because some lessons are held every other week.
     private static let days = 14
 
     static func of(_ child: UUID, for viewer: Viewer, on today: Day, in transaction: borrowing Transaction) throws -> BusyHours {
@@ -65,7 +65,7 @@ struct BusyHours: Sendable {
     /// Whether the child is enrolled in a programme's group by a contract that holds.
     func isEnrolled(in group: UUID) -> Bool { hours.contains { $0.group == group && $0.isOfContract } }
 
-    /// What stands in the way of a group: `История (пятница)`. Nil when nothing does.
+    /// Returns a message naming what overlaps with the group's times, like `История (пятница)`; nil if nothing does.
     func clash(with group: ProgrammeGroup, _ visit: Visit) -> String? {
         var met: [String] = []
         for hour in hours where hour.group != group.id {

@@ -5,26 +5,27 @@ import Kernel
 import Postgres
 import Web
 
-/// For whom a family looks: the child that was asked for, the one chosen last, or the first; nobody, for the organisation's own people.
+/// The child for whom a family browses programmes: the requested one, else the last chosen, else the first.
+/// No child is chosen for an organisation's staff.
 struct ChosenChild: Sendable {
     static let input = Input.identifier("child")
 
     let id: UUID?
     let name: String
     let accent: String?
-    /// When he was born, where his parents have said so.
+    /// The child's birthday, if the parents have entered it.
     let born: Day?
     let address: ConvenientAddress?
     /// Whether the reader may apply for the child. Parents may; those to whom they gave access only read.
     let mayApply: Bool
     /// Whether the reader may know what the child's certificate has left.
     let seesCertificate: Bool
-    /// Where his birthday and the convenient address are written; nil for whoever was not let in to his certificate.
+    /// The URL of the page for the child's birthday and the convenient address; nil if the user may not edit them.
     let settings: String?
-    /// The others to choose from; nil for one child alone.
+    /// Links for switching between the children; nil when there are fewer than two.
     let kids: LinkRow?
 
-    /// - Parameter page: the address of the same page for another child.
+    /// Chooses the child for the request; `page` returns the URL of the same page for another child.
     init(_ visit: Visit, page: (UUID) -> String, in transaction: borrowing Transaction) throws {
         let permissions: [Permission] = [.seeProgrammes, .representChild, .keepParticulars, .seeContracts]
         let allowed = try Directory.children(of: visit.viewer, permissions, at: visit.now, in: transaction).map { Set($0.map(\.id)) }
@@ -53,7 +54,7 @@ struct ChosenChild: Sendable {
         address.map { $0.warning(visit) ?? visit.tr("The nearest stand first, counted from: %@.", $0.text(visit)) }
     }
 
-    /// `1,4 км от удобного вам адреса`; nil where either place is unknown.
+    /// Returns the distance as text (`1,4 км от удобного вам адреса`); nil when either place is unknown.
     func distance(to organisation: Organisation, _ visit: Visit) -> String? {
         guard let from = address?.place, let place = organisation.place else { return nil }
         return visit.tr("%@ from your convenient address", ProgrammeWords.distance(from.kilometres(to: place), visit))

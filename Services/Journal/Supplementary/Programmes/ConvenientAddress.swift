@@ -3,13 +3,14 @@ import Kernel
 import Postgres
 import Web
 
-/// «Удобный адрес для посещения занятий» (SE-10): each guardian's own, for all their children.
+/// The address near which a guardian wants lessons, «Удобный адрес для посещения занятий» (SE-10).
 ///
-/// No address is looked up outside. A typed one lies where an organisation of its street does, or where the guardian says.
+/// Each guardian has one for all their children. No external geocoder is used: a typed address takes the coordinates of
+/// an organisation in its street, or those that the guardian chooses.
 struct ConvenientAddress: Sendable, Equatable {
-    /// As the guardian wrote it; empty where only a place was chosen.
+    /// The address as the guardian typed it; empty when only a place was chosen.
     var typed = ""
-    /// From where distances are counted; nil for a typed address that could not be placed.
+    /// The point from which distances are measured; nil for a typed address that could not be located.
     var place: Coordinates?
     /// What a page calls the place: an organisation nearby, or coordinates.
     var placeName = ""
@@ -22,7 +23,7 @@ struct ConvenientAddress: Sendable, Equatable {
         return place == nil ? typed : visit.tr("%@ (near %@)", typed, placeName)
     }
 
-    /// Says that no distances can be counted from the address, and what helps; nil for one that is placed.
+    /// Returns the warning that the address could not be located, with advice; nil when it has coordinates.
     func warning(_ visit: Visit) -> String? {
         guard place == nil else { return nil }
         return visit.tr(
@@ -37,7 +38,7 @@ struct ConvenientAddress: Sendable, Equatable {
         }
     }
 
-    /// Places a text by the coordinates that it is, or by an organisation of its street. Nil for an empty one.
+    /// Locates typed text: as coordinates if it is such, else at an organisation in its street. Nil for empty text.
     static func placing(_ typed: String, in transaction: borrowing Transaction) throws -> ConvenientAddress? {
         guard !typed.isEmpty else { return nil }
         if let place = Coordinates(typed) { return ConvenientAddress(place: place, placeName: place.text) }
@@ -47,21 +48,21 @@ struct ConvenientAddress: Sendable, Equatable {
         return try near(neighbour, typed: typed, in: transaction)
     }
 
-    /// An address that lies where an organisation does; nil where that has no coordinates.
+    /// Returns an address located at the organisation; nil when the organisation has no coordinates.
     static func near(_ organisation: Organisation, typed: String, in transaction: borrowing Transaction) throws -> ConvenientAddress? {
         guard let place = organisation.place else { return nil }
         let name = try Organisation.names(of: [organisation.id], in: transaction)[organisation.id]
         return ConvenientAddress(typed: typed, place: place, placeName: name ?? place.text)
     }
 
-    /// Follows the text that Identity keeps among a guardian's data for applications.
+    /// Updates the guardian's address from the text that Identity stores in the data for applications.
     ///
-    /// Only a change of that text changes the address. A text that is heard of for the first time may be older than what the
+    /// Only a change of that text changes the address. A text received for the first time may be older than what the
     /// guardian chose here, so it replaces nothing.
     ///
     /// - Parameters:
-    ///   - typed: the text now; empty where there is none.
-    ///   - earlier: the text that was heard before; nil where nothing was.
+    ///   - typed: the current text; empty when there is none.
+    ///   - earlier: the text received before; nil when none was.
     static func follow(_ typed: String, after earlier: String?, of guardian: UUID, in transaction: borrowing Transaction) throws {
         guard typed != earlier else { return }
         let known = try of(guardian, in: transaction)
@@ -70,7 +71,7 @@ struct ConvenientAddress: Sendable, Equatable {
         try save(placing(typed, in: transaction), of: guardian, in: transaction)
     }
 
-    /// Nil removes the guardian's address.
+    /// Stores the guardian's address, or removes it when `address` is nil.
     static func save(_ address: ConvenientAddress?, of guardian: UUID, in transaction: borrowing Transaction) throws {
         guard let address else {
             try transaction.execute("delete from convenient_address where guardian_id = \(guardian)")

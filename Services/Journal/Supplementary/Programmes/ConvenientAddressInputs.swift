@@ -3,13 +3,13 @@ import Kernel
 import Postgres
 import Web
 
-/// The three ways to say a convenient address: to type it, to choose an organisation near it, to give coordinates.
+/// The fields for the three ways to set a convenient address: typed text, a nearby organisation, or coordinates.
 struct ConvenientAddressInputs: Inputs {
     let typed = Input.line(
         "address", .tr("Convenient address"), maximumLength: ConvenientAddress.maximumLength,
         hint: .tr("Street and house. Yours alone, for all your children. The nearest programmes stand first.")
     ).or("")
-    /// An organisation.
+    /// The organisation near the address.
     let near = Input.identifier(
         "near", .tr("It is near"), hint: .tr("We fill this in when we know an organisation in your street. Otherwise choose one.")
     ).optional
@@ -32,9 +32,9 @@ struct ConvenientAddressInputs: Inputs {
         ]
     }
 
-    /// Saves what a form says and gives the address as it is then. A form without these fields leaves it as it was.
+    /// Saves the address from a form and returns it; a form without these fields leaves it unchanged.
     ///
-    /// What was changed now prevails over what stood in the form already: first coordinates, then the organisation, then the text.
+    /// A changed field prevails over unchanged ones: first the coordinates, then the organisation, then the text.
     @discardableResult
     func save(_ reader: FormReader, of guardian: UUID, in transaction: borrowing Transaction) throws -> ConvenientAddress? {
         let (text, chosen, coordinates) = try reader.read(typed, near, place)

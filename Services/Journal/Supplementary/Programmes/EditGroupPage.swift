@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where a group of a programme is written: its period, its week, its places.
+/// The page for adding or editing a programme's group: its period, weekly times and places.
 struct EditGroupPage: Page {
     struct Weekday: Encodable, Sendable, Equatable {
         let title: String
@@ -20,7 +20,7 @@ struct EditGroupPage: Page {
     let fields: [Field]
     let weekdays: [Weekday]
     let openField: Field
-    /// Where its teachers and pupils are named and its journal is; nil for a new one.
+    /// The URL of the study group's page, with its teachers, pupils and gradebook; nil for a new group.
     let people: String?
 }
 
@@ -60,7 +60,7 @@ extension EditGroupPage {
 }
 
 extension ProgrammeGroup {
-    /// The one that a path names, of a programme.
+    /// Returns the group in the request's path; throws `notFound` unless it belongs to the programme.
     static func named(_ visit: Visit, of programme: Programme, in transaction: borrowing Transaction) throws -> ProgrammeGroup {
         guard let group = try one(try visit.uuid("group"), on: visit.today, in: transaction), group.programmeID == programme.id else {
             throw Problem.notFound

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where a programme is written, published and withdrawn, with its groups; a new one has its fields alone.
+/// The page for editing, publishing and withdrawing a programme, with its groups; a new one shows only its fields.
 struct EditProgrammePage: Page {
     struct Group: Encodable, Sendable, Equatable {
         let title: String
@@ -18,7 +18,7 @@ struct EditProgrammePage: Page {
     let back: String
     let address: String
     let fields: [Field]
-    /// Whether there is something to add groups to.
+    /// Whether the programme is already stored, so that groups can be added to it.
     let isKnown: Bool
     let groups: [Group]
     let hasGroups: Bool
@@ -78,7 +78,7 @@ extension EditProgrammePage {
 }
 
 extension Programme {
-    /// The one that a path names, of the organisation that it names.
+    /// Returns the programme in the request's path; throws `notFound` unless it belongs to the path's organisation.
     static func named(_ visit: Visit, in transaction: borrowing Transaction) throws -> Programme {
         let (id, school) = (try visit.uuid("programme"), try visit.uuid("school"))
         guard let programme = try all([id], in: transaction)[id], programme.organisationID == school else { throw Problem.notFound }

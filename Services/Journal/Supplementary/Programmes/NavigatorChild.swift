@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What the navigator knows of a child: when he was born, which his parents say once.
+/// Stores a child's birthday, which the parents enter once for the search of programmes (the navigator).
 enum NavigatorChild {
     static func born(_ child: UUID, in transaction: borrowing Transaction) throws -> Day? {
         try transaction.first("select born_on from navigator_child where child_id = \(child)", as: Day.self)

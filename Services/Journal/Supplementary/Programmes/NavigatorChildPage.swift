@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the navigator searches by: the child's birthday, and from where lessons should be near (SE-10, DO-3).
+/// The page where a guardian sets the child's birthday and the convenient address for the search (SE-10, DO-3).
 struct NavigatorChildPage: Page {
     static let template = "programmes/child"
     let title: String
@@ -16,7 +16,7 @@ struct NavigatorChildPage: Page {
     let back: String
     let fields: [Field]
     let saved: String?
-    /// Says that the typed address could not be placed.
+    /// The warning that the typed address could not be located.
     let unplaced: String?
 }
 

@@ -4,18 +4,18 @@ import Kernel
 import Postgres
 import Web
 
-/// «Навигатор»: programmes of supplementary education for a child, by words and by everything that matters to a family (SE-08, SE-10).
+/// The page «Навигатор», where a family searches programmes for a child by words and filters (SE-08, SE-10).
 struct NavigatorPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: UUID
         let title: String
         let organisation: String
-        /// `7–10 лет · бесплатно`.
+        /// The programme's ages and price: `7–10 лет · бесплатно`.
         let detail: String
         let times: String
         let places: String
         let isFull: Bool
-        /// From the convenient address.
+        /// The distance from the guardian's convenient address, as text.
         let distance: String?
         let address: String
     }
@@ -39,13 +39,13 @@ struct NavigatorPage: Page {
     let programmes: [Row]
     let hasProgrammes: Bool
     let nothing: StateBlock
-    /// Where the next ones are.
+    /// The URL of the next page of results; nil on the last page.
     let next: String?
     let organisations: String
 }
 
 extension NavigatorPage {
-    /// How many programmes the pages before have shown.
+    /// The query parameter with the number of programmes on the earlier pages.
     static let after = Input.whole("after", in: 0...10_000)
 
     private struct Reading {

@@ -4,13 +4,13 @@ import Kernel
 import Postgres
 import Web
 
-/// What an organisation teaches, as its own people see it: drafts too, and what keeps families from finding it.
+/// An organisation's own list of its programmes, drafts included, with what hides any of them from families.
 struct OwnProgrammesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let detail: String
         let address: String
-        /// `черновик`; nil for what families see.
+        /// Why families cannot apply, such as `черновик`; nil when they can.
         let state: String?
     }
 
@@ -19,9 +19,9 @@ struct OwnProgrammesPage: Page {
     let section = "groups"
     let name: String
     let describe: String
-    /// Where it enrols.
+    /// The URL of the organisation's applications page.
     let applications: String
-    /// How many families wait for an answer.
+    /// The number of pending applications as text; nil when there are none.
     let waiting: String?
     let adding: String
     /// Shown while the organisation is hidden from families.

@@ -3,9 +3,9 @@ import Kernel
 import Postgres
 import Web
 
-/// What an organisation of supplementary education teaches (SE-08).
+/// A programme that an organisation of supplementary education teaches (SE-08).
 struct Programme: Sendable, Equatable, Identifiable {
-    /// The six «направленности» of the federal order.
+    /// The six fields of study («направленности») that the federal order defines.
     enum Direction: String, CaseIterable, Sendable {
         case technical, science, arts, sport, tourism, social
 
@@ -38,14 +38,15 @@ struct Programme: Sendable, Equatable, Identifiable {
     var title = ""
     var direction = Direction.technical
     var about = ""
-    /// On the first day of study.
+    /// The allowed ages, in whole years on the first day of study.
     var ages = Programme.youngest...Programme.oldest
     var payment = Payment.free
-    /// For the whole period.
+    /// The price of the whole period of study.
     var price = Money.zero
     var isPublished = false
     var takesSpecialNeeds = false
-    /// Academic hours of the whole period, as the organisation gives them. Nil where each group's are counted: ``ProgrammeGroup/hours``.
+    /// The academic hours of the whole period, as the organisation states them.
+    /// When nil, each group's hours are computed from its timetable: ``ProgrammeGroup/hours``.
     var hours: Int?
 
     static let (youngest, oldest) = (3, 18)
@@ -56,7 +57,7 @@ struct Programme: Sendable, Equatable, Identifiable {
     /// The address of its page for families, with the child for whom they search.
     func page(for child: UUID?) -> String { Routes.address("/journal/programmes/{programme}", id, query: ["child": child]) }
 
-    /// Where the organisation writes it.
+    /// The URL of the page where the organisation edits the programme.
     var desk: String { Routes.address("/journal/schools/{school}/programmes/{programme}", organisationID, id) }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Programme] {
@@ -71,7 +72,7 @@ struct Programme: Sendable, Equatable, Identifiable {
         Dictionary(try found("id = any(\(ids))", in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
     }
 
-    /// Those of an organisation, by title; drafts too.
+    /// Returns an organisation's programmes by title, drafts included.
     static func of(_ organisation: UUID, in transaction: borrowing Transaction) throws -> [Programme] {
         try found("organisation_id = \(organisation)", in: transaction)
     }

@@ -6,7 +6,8 @@ import Messaging
 import Postgres
 import Web
 
-/// What an organisation's deputy head and curator write, publish and withdraw. Every form may be sent twice.
+/// Handles the forms by which an organisation edits, publishes and withdraws programmes and their groups.
+/// Its deputy head and curator use them; sending a form twice is harmless.
 struct ProgrammeForms {
     let database: Database
     let outbox: Outbox
@@ -83,7 +84,8 @@ struct ProgrammeForms {
 
     // MARK: - Groups
 
-    /// Adds a group or changes one. It is a learning group from its first day on (DO-4): its people and its journal are there at once.
+    /// Adds or changes a programme's group.
+    /// Its study group, which holds its people and gradebook, is created at once (DO-4).
     func saveGroup(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let isNew = (try? visit.parameter("group")) == nil

@@ -2,11 +2,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// People who learn a programme together: from when to when, on which days, and how many there may be.
+/// A group that studies a programme: its period, weekly times and number of places.
 ///
-/// It is the learning group with the same identifier (DO-4), whose teachers, pupils and journal are kept where those of clubs are.
+/// A study group with the same identifier (DO-4) holds its teachers, pupils and gradebook, as for clubs.
 struct ProgrammeGroup: Sendable, Equatable, Identifiable {
-    /// Every week from the first day to the last.
+    /// A weekly lesson time, repeated from the group's first day to its last.
     struct Time: Sendable, Equatable {
         /// 1 is Monday.
         let weekday: Int
@@ -25,7 +25,7 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     var times: [Time] = []
     /// How many places are taken.
     var taken = 0
-    /// The programme's ``Programme/hours``.
+    /// The academic hours that the programme states (``Programme/hours``), if any.
     var statedHours: Int?
 
     static let maximumPlaces = 1000
@@ -35,8 +35,8 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     /// An academic hour, in minutes.
     private static let academicHour = 45
 
-    /// Academic hours of the whole period, by which a municipality pays (CE-4): the programme's, or else the whole ones that the
-    /// weekly times add up to from the first day to the last.
+    /// The academic hours of the whole period, by which a municipality pays (CE-4).
+    /// They are the programme's stated hours, or else the whole hours that the weekly times add up to.
     var hours: Int {
         if let statedHours { return statedHours }
         let minutes = times.map { time in
@@ -46,14 +46,14 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
         return minutes.reduce(0, +) / Self.academicHour
     }
 
-    /// The first day on which somebody who applies now learns here: by it his age counts (DO-3).
+    /// Returns the first day of study for a child who applies today; his age is checked on that day (DO-3).
     func firstDay(on today: Day) -> Day { max(starts, today) }
 
     /// Whether a family can apply on a day: the group is open, its period not over, its timetable written.
     func isOffered(on day: Day) -> Bool { isOpen && ends >= day && !times.isEmpty }
 
-    /// How many places of the group that a statement calls `g` are taken: who learns there on a day, or from its first day on,
-    /// and for whom a contract holds a place while it waits.
+    /// Returns the SQL that counts the taken places of the group aliased as `g`.
+    /// It counts members on `day` or the group's later first day, and places held by pending contracts.
     static func taken(on day: Day) -> SQL {
         """
         (select count(distinct m.person_id) from (
@@ -84,7 +84,7 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
         }
     }
 
-    /// Those of some programmes, the earliest first, with the places that are taken on a day.
+    /// Returns the programmes' groups, earliest first, each with the number of places taken on the day.
     static func of(_ programmes: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [ProgrammeGroup] {
         guard !programmes.isEmpty else { return [] }
         return try found("g.programme_id = any(\(programmes))", on: day, in: transaction)

@@ -1,7 +1,7 @@
 import Kernel
 import Web
 
-/// What families read about a programme.
+/// The fields of a programme's public description.
 struct ProgrammeInputs: Inputs {
     let title = Input.line("title", .tr("What the programme is called"), maximumLength: Programme.maximumTitleLength)
         .ifEmpty(.tr("Write at least a word."))
@@ -29,7 +29,7 @@ struct ProgrammeInputs: Inputs {
 
 /// A group of a programme: its period, its places, and a row for each day of the week.
 struct ProgrammeGroupInputs: Inputs {
-    /// How far from today a group begins and ends, in days: a slip of the finger is farther.
+    /// How many days from today a group may begin or end; a farther date is taken for a typo.
     private static let farthest = 1200
 
     let title = Input.line("title", .tr("What the group is called"), maximumLength: Programme.maximumTitleLength)

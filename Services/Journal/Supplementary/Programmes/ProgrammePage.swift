@@ -13,13 +13,13 @@ struct ProgrammePage: Page {
         let times: String
         let places: String
         let isFull: Bool
-        /// `с 7 лет`: why it is not for the chosen child (DO-3).
+        /// Why the group does not suit the chosen child's age, such as `с 7 лет` (DO-3); nil when it does.
         let unsuitable: String?
-        /// What the child has at these hours already (DO-4).
+        /// The note on what the child already has at the group's hours (DO-4); nil when nothing clashes.
         let clash: String?
-        /// Where one applies, also to a full group, for somebody may leave it; nil where nobody can now.
+        /// The URL for applying, also to a full group, since a place may become free; nil when the user cannot apply.
         let apply: String?
-        /// Whether the chosen child has his contract with it. The page then leads there instead of `apply`.
+        /// Whether the chosen child has a contract with the group; the page then links to it instead of `apply`.
         let isEnrolled: Bool
         /// What the chosen child's certificate and his parents would pay (CE-6).
         let quote: QuoteBlock?
@@ -42,7 +42,7 @@ struct ProgrammePage: Page {
     let facts: [Fact]
     let groups: [Group]
     let hasGroups: Bool
-    /// Nil until enough families have rated it.
+    /// The programme's mean rating; nil until enough families have rated it.
     let mean: MeanRating?
 }
 
@@ -53,9 +53,9 @@ extension ProgrammePage {
         let school: SchoolRecord?
         let groups: [ProgrammeGroup]
         let chosen: ChosenChild
-        /// Nil when no child is chosen.
+        /// The chosen child's busy hours; nil when no child is chosen.
         let busy: BusyHours?
-        /// Nil where no certificate pays, or the reader may not see the child's.
+        /// The child's certificate; nil when no certificate pays for the programme or the user may not see it.
         let certificate: CertificateCopy?
         let mean: MeanRating?
     }
@@ -118,7 +118,7 @@ extension ProgrammePage {
 }
 
 extension AppliedGroup {
-    /// From what the page has read already, about a programme that families find.
+    /// Builds the value from records already read, for a programme that is known to be published.
     fileprivate init(_ group: ProgrammeGroup, of programme: Programme, at school: SchoolRecord?) {
         self.init(
             id: group.id, title: group.title, programmeID: programme.id, programme: programme.title,

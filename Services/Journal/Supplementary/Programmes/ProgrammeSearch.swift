@@ -8,16 +8,16 @@ import Postgres
 struct ProgrammeSearch: Sendable, Equatable {
     var words = ""
     var direction: Programme.Direction?
-    /// When the child was born: how old he is counts on his first day of study (DO-3).
+    /// The child's birthday; the age is checked on the first day of study (DO-3).
     var born: Day?
     var municipality: String?
-    /// Where lessons suit the family (SE-10).
+    /// The family's convenient address, from which distances are measured (SE-10).
     var near: Coordinates?
-    /// Kilometres from there.
+    /// The maximum distance from `near`, in kilometres.
     var within: Int?
-    /// 1 is Monday.
+    /// A weekday on which the group must meet; 1 is Monday.
     var weekday: Int?
-    /// A lesson of the week lies between these.
+    /// The earliest start of a lesson; at least one weekly lesson must lie between `from` and `until`.
     var from: TimeOfDay?
     var until: TimeOfDay?
     var payment: Programme.Payment?
@@ -32,9 +32,9 @@ struct ProgrammeSearch: Sendable, Equatable {
     /// Prepositions and conjunctions, which the search ignores: «Шахматы в Маяке».
     private static let small: Set = ["в", "во", "для", "до", "и", "из", "или", "к", "на", "о", "от", "по", "с", "со", "у"]
 
-    /// The nearest first where it is known from where; else by title.
+    /// Returns a page of matching programmes, nearest first when `near` is set, otherwise by title.
     ///
-    /// - Parameter after: how many stand on the pages before.
+    /// - Parameter after: how many results to skip.
     func run(on today: Day, after: Int = 0, limit: Int, in transaction: borrowing Transaction) throws -> [Found] {
         let kilometres = Coordinates.kilometres(from: near)
         // `offset 0` fixes the order of the work: a distance for each organisation, then its programmes, and last their groups, which
@@ -61,7 +61,7 @@ struct ProgrammeSearch: Sendable, Equatable {
         ) { row in try Found(id: row["id"], kilometres: row["kilometres"]) }
     }
 
-    /// Whether each word stands in the programme that a statement calls `p`, or in the name of its organisation.
+    /// The SQL condition that each search word occurs in the programme aliased as `p` or in its organisation's name.
     private var hasWords: SQL {
         let meant = SearchWords.of(words).filter { !Self.small.contains($0) }.joined(separator: " ")
         return SearchWords.queries(meant).reduce("true") { (before: SQL, query: SQL) -> SQL in
@@ -72,7 +72,7 @@ struct ProgrammeSearch: Sendable, Equatable {
         }
     }
 
-    /// Whether the group that a statement calls `g`, of the programme `p`, has what is wanted.
+    /// Returns the SQL condition that the group aliased as `g`, of the programme `p`, meets the search's criteria.
     private func group(on today: Day) -> SQL {
         """
         g.is_open and g.ends_on >= \(today)

@@ -2,21 +2,21 @@ import Foundation
 import Kernel
 import Web
 
-/// How programmes and their groups are said to families.
+/// Formats the details of programmes and their groups for families' pages.
 enum ProgrammeWords {
-    /// `7–10 лет`.
+    /// Returns a range of ages as text: `7–10 лет`.
     static func ages(_ ages: ClosedRange<Int>, _ visit: Visit) -> String {
         let last = visit.trn(ages.upperBound, "%d year old", "%d years old")
         return ages.count == 1 ? last : "\(ages.lowerBound)–\(last)"
     }
 
-    /// Why a group is not for somebody of an age: `с 7 лет` (DO-3). Nil where it is.
+    /// Returns why an age is outside the range, such as `с 7 лет` (DO-3); nil when it is inside.
     static func unsuitable(_ ages: ClosedRange<Int>, age: Int, _ visit: Visit) -> String? {
         if age < ages.lowerBound { return visit.tr("from the age of %@", ages.lowerBound) }
         return age > ages.upperBound ? visit.tr("up to the age of %@", ages.upperBound) : nil
     }
 
-    /// `12 000 ₽ за весь период`.
+    /// Returns the programme's price as text: `12 000 ₽ за весь период`.
     static func price(_ programme: Programme, _ visit: Visit) -> String {
         let sum = visit.format.money(programme.price)
         return switch programme.payment {
@@ -30,7 +30,7 @@ enum ProgrammeWords {
         free == 0 ? visit.tr("no free places") : visit.trn(free, "%d free place", "%d free places")
     }
 
-    /// `вторник, четверг 16:00–17:30`.
+    /// Returns weekly times as text, joining days with the same hours: `вторник, четверг 16:00–17:30`.
     static func times(_ times: [ProgrammeGroup.Time], _ visit: Visit) -> String {
         var parts: [(hours: String, days: [String])] = []
         for time in times {
@@ -45,19 +45,19 @@ enum ProgrammeWords {
         return parts.map { "\($0.days.joined(separator: ", ")) \($0.hours)" }.joined(separator: "; ")
     }
 
-    /// `1 сентября 2026 – 31 мая 2027`, without years where they are this one's.
+    /// Returns the group's period (`1 сентября 2026 – 31 мая 2027`), without years if it lies in the current year.
     static func period(_ group: ProgrammeGroup, _ visit: Visit) -> String {
         let year = group.starts.year == group.ends.year && group.ends.year == visit.today.year ? visit.today.year : 0
         return "\(visit.format.date(group.starts, thisYear: year)) – \(visit.format.date(group.ends, thisYear: year))"
     }
 
-    /// `1,4 км`.
+    /// Returns a distance as text: `1,4 км`.
     static func distance(_ kilometres: Double, _ visit: Visit) -> String {
         let tenths = Int((kilometres * 10).rounded())
         let point = visit.language == .russian ? "," : "."
         return visit.tr("%@ km", tenths >= 100 || tenths % 10 == 0 ? "\((tenths + 5) / 10)" : "\(tenths / 10)\(point)\(tenths % 10)")
     }
 
-    /// Any day with this weekday, of which 1 is Monday.
+    /// Returns an arbitrary date that falls on this weekday (1 is Monday), for formatting the weekday's name.
     static func weekday(_ number: Int) -> Day { Day(daysSince1970: 3 + number) }
 }

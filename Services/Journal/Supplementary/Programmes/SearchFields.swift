@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The search line and the advanced search of the navigator (SE-08, DO-2): what stands behind the question mark, and its fields.
+/// The navigator's search form: the search read from the URL's query, and the fields that show it (SE-08, DO-2).
 struct SearchFields: Sendable {
     struct Query: Inputs {
         let words = Input.line("q", .tr("What to look for"), maximumLength: 200).assisted(type: "search").or("")
@@ -19,7 +19,7 @@ struct SearchFields: Sendable {
     }
 
     static let inputs = Query()
-    /// How far a family looks, in kilometres.
+    /// The search radii that a family can choose, in kilometres.
     static let distances = [1, 3, 5, 10, 25]
 
     let search: ProgrammeSearch
@@ -28,9 +28,11 @@ struct SearchFields: Sendable {
     /// Whether anything but words is asked for.
     let isNarrowed: Bool
 
+    /// Reads the search from the request's query.
+    ///
     /// - Parameters:
-    ///   - born: the chosen child's birthday, where it is known.
-    ///   - municipalities: of the organisations that there are.
+    ///   - born: the chosen child's birthday, if known.
+    ///   - municipalities: the municipalities to offer in the filter.
     init(_ visit: Visit, born: Day?, near: Coordinates?, municipalities: [String]) {
         let inputs = Self.inputs
         var search = ProgrammeSearch()
@@ -56,7 +58,7 @@ struct SearchFields: Sendable {
         self.fields = fields + Self.others(search, visit)
     }
 
-    /// The search line; it says when its words are too many to be looked for.
+    /// Returns the field for the search words, with an error when the text is too long.
     static func line(_ visit: Visit, placeholder: Phrase? = nil) -> Field {
         let reader = visit.queryReader
         var errors = FieldErrors()

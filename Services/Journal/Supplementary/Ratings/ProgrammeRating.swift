@@ -3,12 +3,12 @@ import Kernel
 import Postgres
 import Web
 
-/// How content a family was with a programme, by four parameters, each from 0 to 100 % (SE-20).
+/// A family's rating of a programme on four parameters, each from 0 to 100 % (SE-20).
 struct ProgrammeRating: Sendable, Equatable {
     enum Parameter: String, CaseIterable, Sendable {
         case content, teacher, conditions, results
 
-        /// English; the catalogue has the Russian.
+        /// The parameter's name in English, which is the key of its Russian translation.
         var text: String {
             switch self {
             case .content: "What was taught"
@@ -22,7 +22,7 @@ struct ProgrammeRating: Sendable, Equatable {
     /// How many families must rate a parameter before its mean is shown. With fewer, one rating could be inferred.
     static let fewest = 3
 
-    /// Without the parameters that were left unrated.
+    /// The score of each rated parameter; unrated parameters are absent.
     let scores: [Parameter: Int]
 
     static func of(_ contract: UUID, in transaction: borrowing Transaction) throws -> ProgrammeRating? {
@@ -44,8 +44,8 @@ struct ProgrammeRating: Sendable, Equatable {
             """)
     }
 
-    /// What other families read of a programme: the mean of what each child's family has said last, and how many did. It holds the
-    /// parameters that at least ``fewest`` have rated, and is nil while there is none.
+    /// Returns a programme's mean rating over each child's latest one, and the number of those ratings.
+    /// The mean has only the parameters that at least ``fewest`` families rated; nil when there is no such parameter.
     static func mean(of programme: UUID, in transaction: borrowing Transaction) throws -> (rating: ProgrammeRating, families: Int)? {
         let counted = try transaction.record(
             """
@@ -78,7 +78,7 @@ extension ProgrammeRating: Record {
 /// One parameter with its bar, for the partial `contracts/score`.
 struct RatingScore: Encodable, Sendable, Equatable {
     let title: String
-    /// `80%`, for the bar.
+    /// The width of the score's bar: `80%`.
     let width: String
     /// The score as it is shown: `80 %`.
     let value: String
@@ -93,10 +93,10 @@ struct RatingScore: Encodable, Sendable, Equatable {
 /// What other families think of a programme, for the partial `contracts/mean`.
 struct MeanRating: Encodable, Sendable, Equatable {
     let scores: [RatingScore]
-    /// How many have rated it.
+    /// The number of ratings as text.
     let families: String
 
-    /// Nil while too few have.
+    /// Returns the programme's mean rating; nil while too few families have rated it.
     static func of(_ programme: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> MeanRating? {
         try ProgrammeRating.mean(of: programme, in: transaction).map { mean in
             MeanRating(

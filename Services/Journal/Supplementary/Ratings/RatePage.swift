@@ -5,16 +5,17 @@ import Kernel
 import Postgres
 import Web
 
-/// «Оценить программу»: four sliders from 0 to 100 % (SE-20, SE-21).
+/// The page «Оценить программу», where a family rates a programme on four sliders from 0 to 100 % (SE-20, SE-21).
 ///
-/// A slider always has a value, so the form holds number fields, which can be empty, and `rating.js` makes sliders of them.
+/// A slider always has a value, so the form holds number fields, which can be empty, and `rating.js` makes sliders of
+/// them.
 struct RatePage: Page {
     struct Slider: Encodable, Sendable, Equatable {
         let name: String
         let label: String
         /// Where the slider stands: in the middle while the parameter is not rated.
         let value: Int
-        /// Empty while it is not rated.
+        /// The stored score as text; empty while the parameter is not rated.
         let score: String
     }
 

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The family says how content it was, and may change it until the month is over (SE-19).
+/// Saves a family's rating of a programme, which it may change until a month after the contract's end (SE-19).
 struct RateProgramme {
     struct Fields: Inputs {
         let scores = ProgrammeRating.Parameter.allCases.map(RateProgramme.score)
@@ -14,7 +14,7 @@ struct RateProgramme {
     static let inputs = Fields()
     let database: Database
 
-    /// Empty where the family has not rated the parameter.
+    /// Returns the field for a parameter's score; it is empty when the family has not rated the parameter.
     static func score(_ parameter: ProgrammeRating.Parameter) -> Input<Int?> { Input.whole(parameter.rawValue, in: 0...100).optional }
 
     func save(_ visit: Visit) async throws -> Answer {
