@@ -3,7 +3,7 @@ import Foundation
 import Postgres
 import Web
 
-/// How much of a class a reader of its day may see.
+/// How much of a class's attendance pages a user may see.
 enum ClassSight: Comparable {
     /// Who is here and who is not, without reasons: the psychologist.
     case presence

@@ -4,7 +4,7 @@ import Web
 struct FoldedList<Row: Encodable & Sendable>: Encodable, Sendable {
     let first: [Row]
     let rest: [Row]
-    /// What unfolds the rest.
+    /// The label of the control that unfolds the rest.
     let more: String
 
     /// Nil for an empty list.

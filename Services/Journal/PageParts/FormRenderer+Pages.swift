@@ -1,7 +1,7 @@
 import Web
 
 extension FormRenderer {
-    /// What a refused form has sent, or else what the link says by which one came to the page.
+    /// Returns an input's value from the refused form, or else from the URL's query.
     func sentOrLinked<Value>(_ input: Input<Value>) -> Value? { reader?[input] ?? visit.query(input) }
 
     /// The errors that none of these fields shows, for a notice above the form; nil when there are none.

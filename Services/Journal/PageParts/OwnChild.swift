@@ -4,7 +4,8 @@ import Kernel
 import Postgres
 import Web
 
-/// Whose page a family's section opens with: the child that was asked for, the one chosen last or the first, and a pupil himself.
+/// Chooses the child whose page opens when a family enters a section.
+/// That is the child in the query, else the one chosen last, else the first; a pupil always gets his own page.
 enum OwnChild {
     struct Query: Inputs {
         let child = Input.identifier("child")

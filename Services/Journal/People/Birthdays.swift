@@ -4,9 +4,11 @@ import Kernel
 import Messaging
 import Postgres
 
-/// When pupils were born, as Identity tells it. The class's book, the report of movement and a leaver's papers show it.
+/// Pupils' dates of birth, as Identity publishes them.
+/// The class's printed register, the report on pupil movement and a leaver's papers show them.
 enum Birthdays {
-    /// The same version applies again: an older Identity told it without the day.
+    /// Stores the pupils' dates of birth.
+    /// An equal version may fill in a missing date, which an older Identity did not publish.
     static func remember(_ received: [Received<PersonChanged>], in tx: borrowing Transaction) throws {
         let pupils = received.filter(\.event.isPupil)
         guard !pupils.isEmpty else { return }

@@ -5,18 +5,18 @@ import Kernel
 import Postgres
 import Web
 
-/// «Люди»: who teaches and who learns in the child's class, and which parents are here (SC-05); names and nothing by which somebody can be
-/// reached.
+/// «Люди»: who teaches and who learns in the child's class, and which parents are here (SC-05); names and nothing by
+/// which somebody can be reached.
 struct ClassPeoplePage: Page {
     struct Teacher: Encodable, Sendable, Equatable {
         let name: String
-        /// What he teaches there, the class itself first.
+        /// The teacher's subjects in this class, preceded by «class teacher» if he is that.
         let subjects: String
     }
 
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
-        /// Empty unless the reader is a parent.
+        /// The names of the pupil's registered parents; empty unless the user is a parent.
         let parents: String
     }
 

@@ -4,18 +4,18 @@ import Kernel
 import Postgres
 import Web
 
-/// Who is in a class, by name, for programs: pages of services that know children by their numbers alone (D-05) let the reader's
-/// browser ask for it.
+/// A class's pupils with their names, as JSON. Pages of services that know children only by ID (D-05) have the user's
+/// browser fetch it.
 struct PeopleOfClass: Encodable, Sendable, Equatable {
     struct Pupil: Encodable, Sendable, Equatable {
         let id: String
         let name: String
     }
 
-    /// In the order of the gradebook.
+    /// The pupils, in the gradebook's order.
     let people: [Pupil]
 
-    /// For whoever has the class or teaches it anything: the route's permission says so.
+    /// Responds with the class's pupils. The route's permission admits the class teacher and its other teachers.
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let schoolClass: UUID = try visit.uuid("class")
         let pupils: [ChildRecord] = try await database.read { try Directory.pupils(of: schoolClass, in: $0) }

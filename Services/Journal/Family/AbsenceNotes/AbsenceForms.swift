@@ -7,13 +7,13 @@ import Messaging
 import Postgres
 import Web
 
-/// What parents do with notes of absence.
+/// Handles the forms by which parents send, correct and withdraw absence notes and attach files to them.
 struct AbsenceForms {
     static let inputs = AbsenceInputs()
     let database: Database
     let outbox: Outbox
 
-    /// What a page says after a form.
+    /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
         case sent, known, corrected, withdrawn, begun, attached
 
@@ -31,7 +31,8 @@ struct AbsenceForms {
 
     /// What can still be done with a note.
     enum Stage: Sendable, Equatable {
-        /// It can be corrected whole and taken back: until its first school day is over, and on the day on which it was sent.
+        /// It can be corrected whole and taken back: until its first school day is over, and on the day on which it was
+        /// sent.
         case open
         /// Only its last day can be changed.
         case running
@@ -46,8 +47,8 @@ struct AbsenceForms {
         }
     }
 
-    /// A form makes one note, however often and however late it arrives: a telephone sends what was written without a connection until it
-    /// has an answer (BY-17).
+    /// Creates one note per form, however often and however late the form arrives.
+    /// A phone resends a form that was filled in offline until it gets a response (BY-17).
     func send(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let reader = try await visit.formReader()
@@ -105,7 +106,7 @@ struct AbsenceForms {
             })
     }
 
-    /// A certificate comes when the illness is over: it is attached to the existing note.
+    /// Attaches files to an existing note: a doctor's certificate comes only when the illness is over.
     func attach(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("note"))
         let files = try await visit.formReader().read(AbsenceInputs.files)
@@ -117,7 +118,7 @@ struct AbsenceForms {
         return Self.back(child, .attached)
     }
 
-    /// A file on one of this child's notes.
+    /// Downloads a file that is attached to one of the child's notes.
     func file(_ visit: Visit) async throws -> Answer {
         let (child, id, file) = (try visit.uuid("child"), try visit.uuid("note"), try visit.uuid("file"))
         return try await database.read { tx in
@@ -126,7 +127,8 @@ struct AbsenceForms {
         }
     }
 
-    /// The note that a form makes: the same for the same form, unless another absence was written into it after Back.
+    /// Returns the ID of the note that a form creates.
+    /// The same form gives the same ID, unless another absence was typed into it after Back.
     private static func id(of form: Form, _ term: AbsenceTerm, _ child: UUID, _ visit: Visit) -> UUID {
         guard let number = form["once"], !number.isEmpty else { return .v7(at: visit.now) }
         let lessons = [term.firstLesson, term.lastLesson].map { $0.map(String.init) ?? "" }.joined(separator: "–")
@@ -152,7 +154,7 @@ struct AbsenceForms {
 // MARK: - Reading the form
 
 extension AbsenceForms {
-    /// What was written; throws everything that is wrong with it at once.
+    /// Reads the note's days, reason and text from the form; throws all validation errors at once.
     private static func text(_ reader: FormReader, _ schoolClass: UUID, _ timetable: SchoolTimetable) throws -> AbsenceText {
         let visit = reader.visit
         var errors = FieldErrors()
@@ -170,7 +172,7 @@ extension AbsenceForms {
         return AbsenceText(term: term, reason: reader[inputs.reason] ?? .illness, words: words)
     }
 
-    /// The last day of an absence that has begun: who is back today was away until yesterday.
+    /// Reads the new last day of an absence that has begun. It may be yesterday, for a child who is back today.
     private static func lastDay(_ reader: FormReader, of note: AbsenceNote) throws -> Day {
         let visit = reader.visit
         let earliest = max(note.term.from, visit.today - 1)

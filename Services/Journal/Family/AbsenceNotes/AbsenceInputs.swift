@@ -9,7 +9,7 @@ struct AbsenceInputs: Inputs {
     static let longest = 90
     /// The note that is being corrected.
     static let note = Input.identifier("note").optional
-    /// All that is asked of an absence that has begun.
+    /// The only field of the form once the absence has begun.
     static let lastDay = Input.day("until", .tr("The last day away"))
     static let files = Input.file(
         "files", .tr("A certificate or another file"), accept: "image/*,.pdf",
@@ -17,7 +17,7 @@ struct AbsenceInputs: Inputs {
     ).many
 
     let reason = Input.choice("reason", of: AbsenceNoteReason.allCases).optional
-    /// A note is taken a month late, and half a year ahead.
+    /// The days of the absence. They may begin up to a month ago or half a year ahead.
     let days = PeriodInput(
         Input.day("from", .tr("Day")).within(days: -30...180), .day("until", .tr("Until (if several days)")), maximumDays: longest,
         mayBeOneDay: true, error: .tr("The last day: not before the first, and at most three months later."))

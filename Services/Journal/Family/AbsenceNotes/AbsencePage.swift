@@ -6,7 +6,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A parent tells the school that a child will not be there, and sees what became of it (JR-17, JR-18).
+/// The page where a parent reports a child's absence and sees the state of earlier notes (JR-17, JR-18).
 struct AbsencePage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let when: String
@@ -18,11 +18,11 @@ struct AbsencePage: Page {
         /// The address of the form that corrects it; nil once it cannot be changed.
         let correction: String?
         let withdrawal: Confirmation?
-        /// Certificates, and whatever else hangs on it.
+        /// The note's attachments, such as a doctor's certificate.
         let files: [AttachedLink]
         let hasFiles: Bool
         let attaching: Attaching?
-        /// What it did to the meals; empty for a reader who does not see them.
+        /// Sentences on how the note affected the child's meals; empty for a user who may not see meals.
         let meals: [String]
     }
 
@@ -44,9 +44,9 @@ struct AbsencePage: Page {
     let siblings: LinkRow?
     let done: String?
     let alarm: String?
-    /// Nil for whoever reads only, and for a child without a class.
+    /// The form of a note; nil for a user who may not send notes, and for a child without a class.
     let form: AbsenceFields?
-    /// Until when a note still cancels meals; nil where no menu is known.
+    /// A sentence with the deadline by which a note still cancels meals; nil where no menu is known.
     let mealsHint: String?
     let notes: [Row]
     let hasNotes: Bool
@@ -61,7 +61,7 @@ extension AbsencePage {
     }
 
     static let query = Query()
-    /// How long a note is shown after its last day.
+    /// How many days a note stays listed after its last day.
     private static let shown = 60
 
     /// - Parameter errors: what is wrong with the form that was sent.
@@ -154,7 +154,7 @@ extension AbsencePage {
     }
 }
 
-/// The form of a note: as it opens, one press says «ill, today».
+/// The form of an absence note. Its defaults say «ill, today», so that one press sends the usual note.
 struct AbsenceFields: Encodable, Sendable, Equatable {
     struct Pick: Encodable, Sendable, Equatable {
         let value: String
@@ -167,13 +167,13 @@ struct AbsenceFields: Encodable, Sendable, Equatable {
     /// The note that is being corrected.
     let note: String?
     let reasons: [Pick]
-    /// Of a note that began before today only the last day can still be changed.
+    /// Whether the absence has already begun, so that only its last day can be changed.
     let isRunning: Bool
     let from: Field
     let until: Field
     let first: Field
     let last: Field
-    /// Whether a part of a day or words are in use, and so unfolded.
+    /// Whether the optional fields (lessons, message, files) have a value or an error, and so are shown unfolded.
     let isPart: Bool
     let words: Field
     /// Only for a new note; an existing one has its own form for files.
@@ -220,7 +220,7 @@ extension AbsenceFields {
         button = note == nil ? visit.tr("Tell the school") : visit.tr("Save")
     }
 
-    /// Today until the last lesson is over, then the next day with lessons.
+    /// Returns the day that a new note proposes: today until the last lesson is over, then the next school day.
     private static func nextDay(_ schoolClass: UUID, _ timetable: SchoolTimetable, _ visit: Visit) -> Day {
         let ends = timetable.slots(of: schoolClass, on: visit.today).compactMap {
             timetable.bell($0.number, of: schoolClass, on: visit.today)?.ends

@@ -4,7 +4,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Where parents tell the school of an absence.
+/// The routes by which parents report a child's absence.
 enum AbsenceRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
         let forms = AbsenceForms(database: database, outbox: outbox)

@@ -6,18 +6,20 @@ import Messaging
 import Postgres
 import Web
 
-/// What a child's notes of absence did to his meals, as Canteen has decided it (BY-06). Only for readers who see his meals.
+/// What a child's notes of absence did to his meals, as Canteen has decided it (BY-06).
+/// Only for readers who see his meals.
 struct NoteMeals: Sendable {
-    /// From today on, in the order of their days.
+    /// The deadlines for ordering meals from today on, sorted by day.
     private let cutOffs: [MealCutOff]
 
-    /// How many days ahead the hours at which ordering closes are read.
+    /// For how many days ahead the ordering deadlines are read.
     private static let ahead = 14
 
     static let hearing = Hearing(
         queue: "journal.meals", [.each(MealsCancelled.self) { heard, tx, _ in try remember(heard, in: tx) }.withoutCatchingUp()])
 
-    /// The same version comes again when the note takes over the days of another one.
+    /// Stores on a note which meals Canteen has cancelled and which it was too late to cancel.
+    /// An equal version is applied too: it is published again when the note takes over the days of another note.
     static func remember(_ heard: Received<MealsCancelled>, in transaction: borrowing Transaction) throws {
         let meals = heard.event
         try transaction.execute(
@@ -32,7 +34,8 @@ struct NoteMeals: Sendable {
         cutOffs = try MealCutOff.of(child.schoolID, from: today, through: today + Self.ahead, in: transaction)
     }
 
-    /// - Parameter shown: the days of which to speak; nil for all.
+    /// Returns sentences on how a note affected the child's meals.
+    /// - Parameter shown: the days to mention; nil for all.
     func sentences(of note: AbsenceNote, within shown: ClosedRange<Day>? = nil, _ visit: Visit) -> [String] {
         func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && note.term.takesIn(day) }
         func listed(_ days: [Day], where fits: (Day) -> Bool) -> String? {
@@ -52,7 +55,7 @@ struct NoteMeals: Sendable {
         ].compactMap(\.self)
     }
 
-    /// What taking a note back would do to the meals; nil if it has cancelled none that are still to come.
+    /// Returns a sentence on what withdrawing the note would do to meals; nil if it has cancelled no coming meals.
     func ifWithdrawn(_ note: AbsenceNote, _ visit: Visit) -> String? {
         let cancelled = note.mealsCancelledOn.filter { $0 >= visit.today }
         guard !cancelled.isEmpty else { return nil }
@@ -60,7 +63,7 @@ struct NoteMeals: Sendable {
         return visit.tr("Up to %@ the meals stay cancelled: ordering has closed.", visit.format.date(closed))
     }
 
-    /// The next hour until which a note cancels meals.
+    /// Returns a sentence with the next deadline by which a note cancels meals; nil if none is known.
     func hint(_ visit: Visit) -> String? {
         cutOffs.first { visit.now < $0.until }.map { next in
             let moment = "\(visit.format.date(visit.zone.day(of: next.until))), \(visit.format.time(next.until))"

@@ -4,22 +4,22 @@ import Kernel
 import Postgres
 import Web
 
-/// A child's notes of absence for some days, a line each and without the parents' words: in the diary, and as a fragment of the home page
-/// and of the page of attendance.
+/// A child's absence notes for some days, one line each and without the parents' text.
+/// Shown in the diary, and as a fragment of the home page and of the attendance page.
 struct NotesInShort: Sendable {
     struct Line: Encodable, Sendable, Equatable {
         let when: String
         let why: String
         let state: Tag
         let meals: [String]
-        /// Where it is read whole, corrected and taken back.
+        /// The address of the page where the note is read in full, corrected and withdrawn.
         let address: String
     }
 
     /// The days of the fragment; today unless they are given.
     struct Query: Inputs {
         let day = Input.day("day")
-        /// Any day of the week that is wanted whole.
+        /// Any day of a week, to ask for that whole week.
         let week = Input.day("week")
     }
 
@@ -34,7 +34,7 @@ struct NotesInShort: Sendable {
 
     init() {}
 
-    /// Reads only what the reader's topics open: the notes with attendance, and what they did to meals with meals.
+    /// Reads the notes if the user may see attendance, and their effect on meals if he may see meals too.
     init(of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, today: Day, in tx: borrowing Transaction) throws {
         guard powers.may(.seeAbsenceNotes, child.id) else { return }
         notes = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)

@@ -5,14 +5,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// An address by which somebody's calendar program reads a child's lessons, until he takes it back, may see them no more, or
-/// all his sessions are ended.
+/// A secret URL from which a user's calendar program reads a child's lessons.
+/// It works until the user revokes it, loses access to the child, or has all his sessions ended.
 struct CalendarLink: Sendable, Equatable {
     let id: UUID
     let createdAt: Date
     let readAt: Date?
 
-    /// The most that one reader has for a child: each device may have its own.
+    /// The maximum number of links per user and child; each device may have its own.
     static let maximumCount = 10
 
     static func of(_ child: UUID, for person: UUID, in transaction: borrowing Transaction) throws -> [CalendarLink] {
@@ -51,7 +51,8 @@ struct CalendarLink: Sendable, Equatable {
     static let hearing = Hearing(
         queue: "journal.calendars", [.each(SignInsEnded.self, neverSkip: true) { heard, tx, _ in try end(after: heard.event, in: tx) }])
 
-    /// Ends the person's earlier addresses and those made by the ended sessions, because an intruder may have made them.
+    /// Ends the person's earlier addresses and those made by the ended sessions, because an intruder may have made
+    /// them.
     static func end(after ended: SignInsEnded, in transaction: borrowing Transaction) throws {
         // Applied here too: this queue may be ahead of the directory's, and the session could make another.
         let sessions = ended.sessionIDs.map { SessionEnded(sessionID: $0, personID: ended.personID, at: ended.at) }
@@ -64,7 +65,8 @@ struct CalendarLink: Sendable, Equatable {
         try forgetEvents(ofEndedLinksOf: ended.personID, in: transaction)
     }
 
-    /// The address with this secret and its child, as long as its owner may see the child. Locks the address until the transaction ends.
+    /// Returns the link with this secret and its child; nil unless the link's owner may still see the child.
+    /// Records the time of reading, which locks the link until the transaction ends.
     static func read(_ secret: String, at now: Date, in transaction: borrowing Transaction) throws -> (link: UUID, child: ChildRecord)? {
         guard
             let (id, person, child) = try transaction.first(

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Lessons in the family's own calendar: the addresses that there are, and a new one, shown once.
+/// The page that lists a user's calendar links for a child, and shows a newly created link once.
 struct CalendarPage: Page {
     struct Link: Encodable, Sendable, Equatable {
         let made: String

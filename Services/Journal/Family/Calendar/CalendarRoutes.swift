@@ -6,7 +6,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where families get an address for their calendar program, and where the program reads (BY-16).
+/// The routes by which families create and revoke calendar links, and calendar programs read them (BY-16).
 enum CalendarRoutes {
     /// - Parameter publicAddress: `https://cabinet.example`.
     static func add(to book: inout RouteBook, _ database: Database, publicAddress: String) {
@@ -29,7 +29,8 @@ enum CalendarRoutes {
         book.open(.get, "/journal/calendars/{secret}") { try await calendar($0, database) }
     }
 
-    /// A calendar program asks every few hours and signs in nowhere: the address itself is the key.
+    /// Returns the iCalendar feed.
+    /// Calendar programs poll it every few hours without signing in: the secret in the URL is the only credential.
     private static func calendar(_ visit: Visit, _ database: Database) async throws -> Answer {
         let secret = try visit.parameter("secret")
         let calendar = try await database.transaction { tx -> ICalendar? in

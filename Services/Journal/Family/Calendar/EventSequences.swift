@@ -3,16 +3,16 @@ import Kernel
 import Postgres
 import Web
 
-/// Numbers the versions of a calendar's events. A calendar program replaces its copy of an event only when the `SEQUENCE` has grown
-/// (RFC 5545, 3.8.7.4).
+/// Numbers the versions of a calendar's events.
+/// A calendar program replaces its copy of an event only when the `SEQUENCE` has grown (RFC 5545, 3.8.7.4).
 ///
-/// A lesson can change through substitutions, bells, homework or the timetable, and can change back. So each address compares what it
-/// says now with what it said last.
+/// A lesson can change through substitutions, bells, homework or the timetable, and can change back.
+/// So each address compares what it says now with what it said last.
 enum EventSequences {
     /// How long an event that has left the calendar is remembered, in days. No lesson can come back later.
     private static let memory = SchoolEvents.back + SchoolEvents.ahead + 1
 
-    /// The events, each with how often it has changed for this address, and when that was last noticed.
+    /// Returns the events, each with how often it has changed for this link and when the last change was noticed.
     static func numbered(
         _ events: [ICalendar.Event], link: UUID, on today: Day, at now: Date, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {

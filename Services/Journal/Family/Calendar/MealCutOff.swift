@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Until when a day's meals can be ordered and cancelled, as the canteen says it (BY-16).
+/// The deadline for ordering and cancelling a day's meals, as Canteen publishes it (BY-16).
 struct MealCutOff: Sendable, Equatable {
     let day: Day
     let until: Date
@@ -34,7 +34,7 @@ struct MealCutOff: Sendable, Equatable {
         ) { try MealCutOff(day: $0["day"], until: $0["order_until"]) }
     }
 
-    /// The last quarter of an hour: long enough to be seen in a calendar, and to act.
+    /// Returns a calendar event for the last 15 minutes before the deadline: long enough to be noticed and to act.
     func event(_ visit: Visit, in zone: SchoolZone) -> ICalendar.Event {
         let format = Format(visit.language, zone: zone)
         return ICalendar.Event(

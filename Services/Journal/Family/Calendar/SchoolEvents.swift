@@ -7,7 +7,7 @@ import Web
 
 /// The events of a child's calendar: lessons with their changes, rooms, homework and control works; clubs; days off.
 enum SchoolEvents {
-    /// How many days back and ahead.
+    /// How many days before and after today the calendar covers.
     static let (back, ahead) = (7, 35)
 
     /// - Parameters:

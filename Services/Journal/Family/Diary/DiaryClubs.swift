@@ -2,21 +2,22 @@ import Foundation
 import Kernel
 import Web
 
-/// A pupil's clubs, courses and programmes in a week of his diary, with what their teachers have recorded (JR-08, DO-4).
+/// A pupil's clubs, courses and programmes in a week of his diary, with what their teachers have recorded (JR-08,
+/// DO-4).
 struct DiaryClubs: Sendable {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         /// The hours, the room and the topic, as far as they are known.
         let detail: String
-        /// His mark, or else the sign of his absence.
+        /// The pupil's mark, or else the sign of his absence.
         let sign: MarkCell?
         let isNow: Bool
     }
 
     let own: OwnClubs
-    /// By club and identifier.
+    /// The recorded lessons, by club ID and lesson ID.
     let written: [UUID: [UUID: WrittenLesson]]
-    /// His own cells, by lesson.
+    /// The pupil's marks and attendance, by lesson ID.
     let cells: [UUID: LessonCells]
     let seesAbsence: Bool
 

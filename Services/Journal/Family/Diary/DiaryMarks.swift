@@ -3,11 +3,11 @@ import Kernel
 import Web
 
 extension DiaryPage.Mark {
-    /// What a pupil has in a lesson, a mark for each of its works; the note beside them says what they are for.
+    /// Returns a pupil's marks in a lesson, one per graded work, with a shared note that says what they are for.
     ///
     /// - Parameters:
-    ///   - id: where the note stands on the page.
-    ///   - history: where it stands what has happened to the marks of the lesson.
+    ///   - id: the HTML ID of the note.
+    ///   - history: the address of the page with the history of the lesson's marks.
     static func all(
         _ cells: LessonCells, _ lesson: WrittenLesson?, id: String, history: String, _ visit: Visit
     ) -> [DiaryPage.Mark] {

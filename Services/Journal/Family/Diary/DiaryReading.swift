@@ -6,26 +6,26 @@ import Kernel
 import Postgres
 import Web
 
-/// What a week of a pupil's diary is made of.
+/// The data read from the database for one week of a pupil's diary.
 struct DiaryReading: Sendable {
     let child: ChildRecord
     let powers: Powers
     let clubs: DiaryClubs
-    /// None for a pupil without a class.
+    /// The pupil's classes and schools over time; nil for a pupil without a class.
     let places: PastPlaces?
-    /// His class in that week.
+    /// The pupil's class in that week.
     let className: ClassName?
-    /// By class.
+    /// The timetables of the pupil's classes in that week, by class ID.
     let timetables: [UUID: SchoolTimetable]
     private(set) var remarks: [Remark] = []
     private(set) var siblings: [ChildRecord] = []
-    /// By class.
+    /// The homework due in the week, by class ID.
     private(set) var due: [UUID: DueHomework] = [:]
     /// What is due on the next school day, in the present week alone.
     private(set) var next: (day: Day, tasks: [DueHomework.Task])?
     private(set) var hasClubs = false
     private(set) var notes = NotesInShort()
-    /// By class or club, and lesson.
+    /// The recorded lessons, by class or club ID and then by lesson ID.
     private let written: [UUID: [UUID: WrittenLesson]]
     /// The child's own cells by lesson.
     private let cells: [UUID: LessonCells]
@@ -79,7 +79,8 @@ struct DiaryReading: Sendable {
         }
     }
 
-    /// What his class of that day had: as it was written down, where the timetable has changed since.
+    /// Returns the pupil's lessons on a day, in the class he was in then.
+    /// Where the timetable has changed since, the recorded lessons replace the planned ones.
     func slots(on day: Day) -> [SchoolTimetable.Slot] {
         guard let classID = places?.place(on: day).classID, let timetable = timetables[classID] else { return [] }
         let all = timetable.slots(of: classID, on: day, written: written[classID]?.values.filter { $0.day == day } ?? [], all: true)
@@ -92,7 +93,7 @@ struct DiaryReading: Sendable {
         return ends.map { visit.tr("%@, until %@", name, $0.text) }
     }
 
-    /// What stands under a day without lessons: the name of its holiday, where the school's calendar has one.
+    /// Returns the caption of a day without lessons, with the holiday's name if the school's calendar has one.
     func whyFree(_ day: Day, in classID: UUID, _ visit: Visit) -> String {
         guard let calendar = timetables[classID]?.calendar else { return visit.tr("No lessons") }
         if let special = calendar.unusual[day], special.worksAs == nil {

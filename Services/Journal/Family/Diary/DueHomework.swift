@@ -9,33 +9,33 @@ struct DueHomework: Sendable {
     struct Task: Sendable, Equatable {
         let subject: String
         let text: String
-        /// The day on which it was given.
+        /// The day on which the homework was set.
         let given: Day
-        /// The lesson in which it was; nil for what was given beside it, which has no box to tick.
+        /// The ID of the lesson that set it; nil for extra homework, which has no box to tick.
         var lesson: UUID?
-        /// Whether the pupil has ticked it off as it stands there now.
+        /// Whether the pupil has ticked off the homework's current text.
         var isDone = false
         var files: [AttachedLink] = []
-        /// Whether it was given to him and not to all who learn with him.
+        /// Whether the task was set for this pupil individually, not for the whole class or group.
         var isOwn = false
     }
 
-    /// A lesson of a day: two groups of a class learn at one hour.
+    /// Identifies a lesson within a day. The number is not enough: two groups of a class learn at the same hour.
     private struct Place: Sendable, Equatable {
         let number: Int
         let group: UUID?
     }
 
-    /// What was given in a lesson.
+    /// A task with the lesson that set it and the due day, if the teacher named one.
     private struct Given {
         let lesson: LessonKey
         let due: Day?
         var task: Task
     }
 
-    /// A subject as a class, or one of its groups, has it.
+    /// A subject that is taught to a class or to one of its groups.
     private struct Taught: Hashable {
-        /// The class in whose journal its lessons stand.
+        /// The ID of the class whose gradebook holds the lessons.
         let journal: UUID
         let group: UUID?
         let subject: String
@@ -47,18 +47,18 @@ struct DueHomework: Sendable {
         let subject: String
         let given: Given?
 
-        /// Whether it is a later lesson of the same pupils and subject.
+        /// Whether this lesson is later than `other` and has the same group and subject.
         func follows(_ other: Held) -> Bool {
             (key.day, key.number) > (other.key.day, other.key.number) && key.groupID == other.key.groupID && subject == other.subject
         }
     }
 
-    /// By day; each with its lesson, nil where the pupil has none of the subject on that day.
+    /// The tasks by due day, each with its lesson; `place` is nil if the pupil has no lesson of the subject that day.
     private let tasks: [Day: [(place: Place?, task: Task)]]
 
-    /// What a pupil of a class has to do for the lessons of some days.
+    /// Returns the homework that a pupil has due between two days.
     ///
-    /// - Parameter link: where the pupil finds a file of a task; without it none is looked for.
+    /// - Parameter link: makes the link to a task's file; if it is nil, files are not read.
     static func of(
         _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, _ groups: OwnGroups,
         in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
@@ -66,7 +66,7 @@ struct DueHomework: Sendable {
         try of(pupil, in: schoolClass, during: [from...to], timetable, groups, in: transaction, link: link)[0]
     }
 
-    /// The same for each of several spans of days, which are read together.
+    /// Returns the homework that a pupil has due in each of several date ranges, which are read together.
     static func of(
         _ pupil: UUID, in schoolClass: UUID, during spans: [ClosedRange<Day>], _ timetable: SchoolTimetable, _ groups: OwnGroups,
         in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
@@ -94,7 +94,8 @@ struct DueHomework: Sendable {
         }
     }
 
-    /// What may be due within some days. Of earlier lessons only the last of each subject can be, unless a day was named.
+    /// Returns the homework that may be due within `span`.
+    /// Of earlier lessons only the last of each subject counts, unless the teacher named a due day.
     private static func given(in held: [Held], for span: ClosedRange<Day>) -> [Given] {
         let earlier = held.filter { $0.key.day < span.lowerBound }
         return held.compactMap { one in
@@ -104,7 +105,7 @@ struct DueHomework: Sendable {
         }
     }
 
-    /// Puts each task under the lesson for which it is.
+    /// Assigns each task to the day and lesson for which it is due.
     private static func placing(
         _ all: [Given], of pupil: UUID, in schoolClass: UUID, _ timetable: SchoolTimetable, _ groups: OwnGroups
     ) -> DueHomework {
@@ -151,10 +152,10 @@ struct DueHomework: Sendable {
         }
     }
 
-    /// The lessons from the first day on, earlier ones whose homework names one of the days, and those of each subject's last day
-    /// before them. Beside them the tasks with files, or for some pupils alone (`ExtraHomework`).
+    /// Reads the lessons and the extra tasks (`ExtraHomework`) whose homework may be due between two days.
     ///
-    /// `offset 0` makes the server find named days by their index, instead of among all earlier lessons.
+    /// The lessons are those from `from` on, earlier ones with a due day in the range, and those of each subject's last
+    /// day before it. `offset 0` makes the server find due days by their index, instead of among all earlier lessons.
     private static func read(
         _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, _ taught: [Taught], _ timetable: SchoolTimetable,
         in transaction: borrowing Transaction
@@ -202,16 +203,16 @@ struct DueHomework: Sendable {
         return (held, extra)
     }
 
-    /// What is due for a lesson; one that was moved may be held at the hour of another.
+    /// Returns the tasks due for a lesson. The subject must match too: a moved lesson may take another's hour.
     func tasks(for slot: SchoolTimetable.Slot, on day: Day) -> [Task] {
         let place = Place(number: slot.number, group: slot.part?.id)
         return (tasks[day] ?? []).filter { $0.place == place && $0.task.subject == slot.subject }.map(\.task)
     }
 
-    /// What is due on a day on which its subject is not taught.
+    /// Returns the tasks that are due on a day without a lesson of their subject.
     func loose(on day: Day) -> [Task] { (tasks[day] ?? []).filter { $0.place == nil }.map(\.task) }
 
-    /// Everything for a day, in the order of its lessons.
+    /// Returns all tasks due on a day, in the order of its lessons.
     func tasks(on day: Day) -> [Task] {
         (tasks[day] ?? []).sorted { ($0.place?.number ?? .max, $0.task.given) < ($1.place?.number ?? .max, $1.task.given) }.map(\.task)
     }

@@ -5,9 +5,10 @@ import Kernel
 import Postgres
 import Web
 
-/// What a pupil has to do for one day, with files and with what he has ticked off: a fragment of the family's home page.
+/// What a pupil has to do for one day, with files and with what he has ticked off: a fragment of the family's home
+/// page.
 struct HomeworkInShort: Encodable, Sendable {
-    /// The next school day unless it is given.
+    /// The day whose homework is shown; the next school day by default.
     private static let day = Input.day("day")
 
     let tasks: [DiaryPage.Task]

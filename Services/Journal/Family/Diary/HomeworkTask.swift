@@ -6,43 +6,43 @@ import Postgres
 import Web
 
 extension DiaryPage {
-    /// Something that is to be ready, and whether the pupil has ticked it off.
+    /// A homework task as the diary shows it, with whether the pupil has ticked it off.
     struct Task: Encodable, Sendable, Equatable {
         /// The box that the pupil ticks.
         struct Tick: Encodable, Sendable, Equatable {
             let child: UUID
-            /// In which it was given.
+            /// The ID of the lesson that set the homework.
             let lesson: UUID
-            /// What a press says: `1` that it is done.
+            /// The value that a press sends: `1` marks the task as done, `0` as not done.
             let next: String
-            /// Where the reader is on the page.
+            /// The diary's week, to which the form returns.
             let week: String
             let place: String
         }
 
         let subject: String
         let text: String
-        /// The day on which it was given.
+        /// The day on which the homework was set.
         let given: Day
         /// What the teacher has attached.
         let files: [AttachedLink]
-        /// Whether it was given to him and not to all who learn with him.
+        /// Whether the task was set for this pupil individually, not for the whole class or group.
         let isIndividual: Bool
         let isDone: Bool
-        /// That it is done, for whoever has no box to see it by.
+        /// The word «done», shown for a finished task where there is no box to tick.
         let done: String?
-        /// For the pupil himself, until the day has passed.
+        /// The box to tick; offered only to the pupil himself, until the due day has passed.
         let tick: Tick?
     }
 
-    /// How homework is shown to one reader.
+    /// Turns homework tasks into the rows that one user sees.
     struct Tasks: Sendable {
         let child: UUID
         let today: Day
         let monday: Day
         /// Whether the reader is the pupil himself.
         let isOwn: Bool
-        /// «done».
+        /// The translation of «done».
         let word: String
 
         func shown(_ tasks: [DueHomework.Task], for day: Day, at place: String = "day") -> [Task] {
@@ -63,7 +63,7 @@ extension DiaryPage {
 struct TickHomework {
     struct Fields: Inputs {
         let isDone = Input.choice("done", among: [("1", true, nil), ("0", false, nil)]).or(true)
-        /// Where he was in the diary.
+        /// The diary's week, to which the response redirects.
         let week = DiaryPage.week.optional
         let place = Input.choice("place", among: [("day", "day", nil), ("next", "next", nil)]).optional
     }

@@ -2,12 +2,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// «Готовность к ЕГЭ» (JR-19): what the trial exams of a school year say, by the last one of each subject.
+/// «Готовность к ЕГЭ» (JR-19): readiness for the state exam, by the year's last trial exam in each subject.
 struct ExamReadiness: Sendable {
-    /// By subject, in the alphabet.
+    /// The mark of the last trial exam in each subject, sorted by subject.
     let marks: [(subject: String, mark: Int)]
 
-    /// Nil for whoever has written none.
+    /// Returns nil if none of the marks is for a trial exam.
     init?(_ marks: [WorkMark]) {
         var last: [String: Int] = [:]
         for mark in marks where mark.work.flatMap({ WorkKind(of: $0) }) == .trial {
@@ -17,7 +17,7 @@ struct ExamReadiness: Sendable {
         self.marks = last.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// How many of them he would have passed.
+    /// The number of subjects whose last trial exam was passed, with a 3 or better.
     var passed: Int { marks.count { $0.mark > 2 } }
 
     var percent: Int { passed * 100 / marks.count }

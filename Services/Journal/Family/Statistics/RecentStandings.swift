@@ -3,22 +3,23 @@ import Kernel
 import Postgres
 import Synchronization
 
-/// How everybody in the classes of a year stands, and stood a week ago.
+/// The ranks and averages of all pupils in the classes of one grade, with their ranks a week ago.
 struct StandingWeeks: Sendable, Equatable {
     /// The figures of a pupil who has marks.
     struct Pupil: Sendable, Equatable {
         let place: Int
-        /// Nil if he had no marks a week ago.
+        /// The pupil's rank a week ago; nil if he had no marks then.
         let earlierPlace: Int?
         let all: Standing.Sum
-        /// How many subjects he has marks in, and ``Standing/good`` and ``Standing/quality`` of them.
+        /// The number of subjects with marks; the next two properties are ``Standing/good`` and ``Standing/quality``.
         let subjects: Int
         let good: Int
         let quality: Int?
     }
 
     let pupils: [UUID: Pupil]
-    /// The last moment for which the same marks give the same figures: after it a mark begins to count, or becomes a week old.
+    /// The last moment for which the same marks give the same figures: after it a mark begins to count, or becomes a
+    /// week old.
     let holdsUntil: Date
 
     private static let week: TimeInterval = 7 * 86_400
@@ -68,9 +69,10 @@ struct StandingWeeks: Sendable, Equatable {
     }
 }
 
-/// Keeps the standings of each year's classes until their marks change: the home pages of all its families ask for the same.
+/// Caches each grade's rankings until its marks change, since all its families' home pages ask for the same ones.
 ///
-/// Every use checks the stamps that triggers replace (`stamp_marks.sql`), so nothing is stale and all copies of the service agree.
+/// Every use checks the stamps that triggers replace (`stamp_marks.sql`), so nothing is stale and all instances of the
+/// service agree.
 final class RecentStandings: Sendable {
     private struct Kept: Sendable {
         let from: Day

@@ -5,7 +5,7 @@ import Logging
 import Postgres
 import Service
 
-/// Where a pupil stands among those of his year in all schools that keep their journals here (JR-19).
+/// A pupil's rank among the pupils of his grade in all schools of this installation (JR-19).
 struct RegionStanding: Sendable, Equatable {
     let place: Int
     let among: Int
@@ -13,7 +13,7 @@ struct RegionStanding: Sendable, Equatable {
     let risen: Int?
     let countedAt: Date
 
-    /// Nil as long as only one school has marks.
+    /// Returns a child's latest rank; nil as long as only one school has marks.
     static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> RegionStanding? {
         let weeks = try transaction.records(
             """
@@ -28,7 +28,7 @@ struct RegionStanding: Sendable, Equatable {
             countedAt: last.countedAt)
     }
 
-    /// Stores the places of a grade's pupils by the sums that all schools have now.
+    /// Ranks a grade's pupils across all schools by their stored sums of marks, and stores the ranks.
     static func rank(grade: Int, in transaction: borrowing Transaction) throws {
         try lock(in: transaction)
         // Division of doubles rounds correctly, so equal fractions share a place, and those of a term's size never collide.
@@ -44,7 +44,7 @@ struct RegionStanding: Sendable, Equatable {
             """)
     }
 
-    /// Two copies of the service write the table one after the other.
+    /// Locks `term_standing`, so that instances of the service write it one at a time.
     fileprivate static func lock(in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended('term_standing', 0))")
     }
@@ -54,7 +54,7 @@ struct RegionStanding: Sendable, Equatable {
 struct CountStandings {
     let school: SchoolRecord
 
-    /// - Returns: of how many pupils.
+    /// - Returns: the number of pupils whose sums were stored.
     func run(at now: Date, in transaction: borrowing Transaction) throws -> Int {
         let today = school.zone.day(of: now)
         let calendar = try SchoolCalendar.of(school: school.id, in: transaction)
@@ -79,7 +79,8 @@ struct CountStandings {
     }
 }
 
-/// A few times a day: nobody waits for it, and all marks of a term are much to read.
+/// The scheduled job that ranks pupils across schools.
+/// It runs only a few times a day: nobody waits for it, and it reads all marks of a term.
 struct StandingRound: RepeatedWork {
     static let name = "places among schools"
     let database: Database
@@ -88,7 +89,7 @@ struct StandingRound: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: of how many pupils the marks were counted.
+    /// - Returns: the number of pupils whose marks were counted.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }

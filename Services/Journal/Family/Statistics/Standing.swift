@@ -3,20 +3,21 @@ import Foundation
 import Kernel
 import Postgres
 
-/// How a pupil stands in a term by his marks (JR-19): whole numbers all the way, so that nobody's place depends on rounding.
+/// A pupil's weighted marks in a term, by subject (JR-19).
+/// All arithmetic is in integers, so that no rank depends on rounding.
 struct Standing: Sendable, Equatable {
     /// The weighted sum of his marks and their weights.
     struct Sum: Sendable, Equatable {
         var marks = 0
         var weights = 0
 
-        /// Rounded half up, as ``Average`` is; nil without marks.
+        /// The average in hundredths, rounded half up as ``Average`` is; nil without marks.
         var hundredths: Int? { weights == 0 ? nil : (marks * 200 + weights) / (2 * weights) }
 
         static func > (left: Sum, right: Sum) -> Bool { left.marks * right.weights > right.marks * left.weights }
     }
 
-    /// By subject.
+    /// The weighted sums of marks, by subject.
     var subjects: [String: Sum] = [:]
 
     var all: Sum {
@@ -29,17 +30,18 @@ struct Standing: Sendable, Equatable {
     /// In how many of his subjects the average is 3.5 or more, which makes a 4.
     var good: Int { subjects.values.count { $0.marks * 2 >= $0.weights * 7 } }
 
-    /// «Качество знаний»: how many per cent of his subjects that are; nil without marks.
+    /// «Качество знаний»: the percentage of subjects with an average of 3.5 or more; nil without marks.
     var quality: Int? { subjects.isEmpty ? nil : good * 100 / subjects.count }
 
-    /// The place of everybody who has marks; equal averages share one.
+    /// Returns the rank of each pupil who has marks; equal averages share a rank.
     static func places(in standings: [UUID: Standing]) -> [UUID: Int] {
         let sums = standings.mapValues(\.all).filter { $0.value.weights > 0 }
         let all = Array(sums.values)
         return sums.mapValues { own in 1 + all.count { $0 > own } }
     }
 
-    /// `person_id, subject, given_at, number, tenths`: the marks that count, of the lessons that some classes had within days.
+    /// Returns a subquery for the marks that count towards averages, in the lessons of some classes between two days.
+    /// Its columns are `person_id, subject, given_at, number, tenths`.
     static func counted(_ classes: [UUID], from: Day, to: Day) -> SQL {
         // `offset 0` fixes the order of the join: classes, their lessons, their marks.
         """
@@ -56,7 +58,7 @@ struct Standing: Sendable, Equatable {
         """
     }
 
-    /// Everybody's in some classes, by the marks of days that were given before a moment.
+    /// Returns the standing of each pupil of some classes, by the marks of `from...to` that were given before `moment`.
     static func of(
         _ classes: [UUID], from: Day, to: Day, givenBefore moment: Date, in transaction: borrowing Transaction
     ) throws -> [UUID: Standing] {

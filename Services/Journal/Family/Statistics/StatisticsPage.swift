@@ -5,17 +5,17 @@ import Kernel
 import Postgres
 import Web
 
-/// How a child stands this term, each figure with the way it is found (JR-19).
+/// The page with a child's statistics for this term, each figure with its formula (JR-19).
 struct StatisticsPage: Page {
     struct Figure: Encodable, Sendable, Equatable {
         let title: String
         let value: String
-        /// What has changed in a week.
+        /// The change of rank within a week, such as `▲ 2`.
         let change: String?
         let formula: String
-        /// The same with the child's own numbers.
+        /// A sentence with the child's own numbers behind the figure.
         let reckoning: String?
-        /// Where what was counted stands one by one.
+        /// The address of the page that lists the counted items.
         let address: String?
     }
 
@@ -70,7 +70,7 @@ extension StatisticsPage {
         figures = Self.marks(read, visit) + [Self.readiness(read.readiness, visit)] + Self.missed(read, visit)
     }
 
-    /// Each with its place among the others.
+    /// Returns the figures that come from marks: rank in the school, rank in the region and «quality of knowledge».
     private static func marks(_ read: Reading, _ visit: Visit) -> [Figure] {
         let nothing = visit.tr("no data")
         func change(_ steps: Int) -> String? { steps == 0 ? nil : steps > 0 ? "▲ \(steps)" : "▼ \(-steps)" }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// How a child's term goes: the whole page, and its figures small for the family's home page (JR-19).
+/// The routes of a child's term statistics: the full page, and a fragment for the family's home page (JR-19).
 enum StatisticsRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         let recent = RecentStandings()
@@ -17,7 +17,7 @@ enum StatisticsRoutes {
     }
 }
 
-/// A fragment of the family's home page.
+/// A child's term statistics as a fragment of the family's home page.
 struct StatisticsInShort: Encodable, Sendable {
     let address: String
     let updated: String
