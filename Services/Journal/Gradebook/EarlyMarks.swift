@@ -14,7 +14,8 @@ struct EarlyMarks: Encodable, Sendable, Equatable {
 
     static let inputs = Fields()
 
-    /// Whether the form sends `ask`. It stops once the teacher has answered, even if the form comes back for another reason.
+    /// Whether the form sends `ask`.
+    /// It stops once the teacher has answered, even if the form comes back for another reason.
     let asks: Bool
     let question: String?
 
@@ -29,7 +30,7 @@ struct EarlyMarks: Encodable, Sendable, Equatable {
     /// A day as it stands within the question: `среда, 25 ноября`.
     static func day(_ day: Day, _ visit: Visit) -> String { "\(visit.format.weekday(day)), \(visit.format.date(day))" }
 
-    /// The hour of a lesson of today, or else its day.
+    /// Returns «today at» and the time for a lesson of today, or else the lesson's weekday and date.
     static func when(_ begins: Date, _ visit: Visit) -> String {
         let day = visit.zone.day(of: begins)
         return day == visit.today ? visit.tr("today at %@", visit.format.time(begins)) : Self.day(day, visit)

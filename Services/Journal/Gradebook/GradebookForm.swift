@@ -6,8 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Saving the open lesson.
-/// One wrong cell saves nothing, and everything that was typed stays.
+/// Saves the form of a lesson. If one cell is invalid, nothing is saved and the form is shown again as typed.
 struct GradebookForm {
     static let inputs = LessonInputs()
     let database: Database
@@ -15,13 +14,13 @@ struct GradebookForm {
 
     static let notHeld = Problem(.conflict, "This lesson is not held: it was cancelled or moved")
 
-    /// What came of it.
+    /// The result of trying to save the form.
     private enum Outcome: Sendable {
-        /// Where the lesson is shown.
+        /// Saved; carries the address of the lesson's page.
         case saved(String)
-        /// Fields in which others have written meanwhile.
+        /// Not saved; carries the names of the fields that somebody else has changed meanwhile.
         case undecided(Set<String>)
-        /// Something that the whole lesson needs.
+        /// Not saved because of validation errors, or a question that the teacher must answer first.
         case refused(FieldErrors)
     }
 
@@ -108,7 +107,7 @@ struct GradebookForm {
         }
     }
 
-    /// A further work has a name as long as there is a mark for it.
+    /// Returns an error for each additional work that has marks but no title; nil if there is none.
     private static func nameless(
         _ works: [Int: LessonWork], _ cells: [Int: [UUID: CellEntry]], _ known: [UUID: LessonCells], _ visit: Visit
     ) -> FieldErrors? {

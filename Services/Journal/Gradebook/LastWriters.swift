@@ -11,7 +11,7 @@ struct LastWriters: Sendable {
         let at: Date
     }
 
-    /// By the form's field; a field whose writer is not known has none.
+    /// The last writer by the name of the form's field; a field whose writer is unknown is left out.
     let byField: [String: Writer]
 
     static func of(_ lesson: UUID, in transaction: borrowing Transaction) throws -> LastWriters {

@@ -3,15 +3,17 @@ import Foundation
 import Kernel
 import Web
 
-/// What somebody has typed into the form of a lesson, read; what cannot be read is named beside its field.
+/// The parsed cells of a lesson's form, with a validation error for each field that cannot be parsed.
 struct LessonEntries {
     /// The cells that were changed, by the work's place and pupil.
     private(set) var cells: [Int: [UUID: CellEntry]] = [:]
     private(set) var errors = FieldErrors()
 
+    /// Parses the cells that were changed.
+    ///
     /// - Parameters:
-    ///   - day: of the lesson.
-    ///   - rules: those of its school.
+    ///   - day: the lesson's day.
+    ///   - rules: the assessment rules of the lesson's school.
     init(_ reader: FormReader, on day: Day, by rules: AssessmentRules) {
         let (inputs, visit) = (GradebookForm.inputs.cells, reader.visit)
         for (pupil, place) in inputs.owners(in: reader) {
@@ -38,7 +40,7 @@ struct LessonEntries {
         }
     }
 
-    /// Checks the changed fields about the lesson as a whole as well.
+    /// Parses the changed cells, and also validates the changed fields of the lesson itself, such as the topic.
     init(whole reader: FormReader, on day: Day, by rules: AssessmentRules) {
         self.init(reader, on: day, by: rules)
         let inputs = GradebookForm.inputs
@@ -57,7 +59,7 @@ struct LessonEntries {
         self.errors = errors
     }
 
-    /// The first grade has no marks: what is to be said of a work is said in words.
+    /// Adds a validation error to every cell with a numeric mark: the first grade is assessed in words only.
     mutating func refuseMarks(_ visit: Visit) {
         for (place, entries) in cells {
             for (pupil, entry) in entries where entry.marks?.parts.joined().contains(where: { MarkValue($0)?.scale == .five }) == true {

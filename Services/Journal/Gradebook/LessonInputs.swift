@@ -6,7 +6,8 @@ import Web
 struct LessonInputs: Inputs {
     /// The pupils' cells, which the journal of a club has too.
     struct Cells: Inputs {
-        /// The row is the pupil, and for a further work its place before him: `cell-2-<pupil>`. ``CellEntry`` reads what stands there.
+        /// The field of one cell, whose text ``CellEntry`` parses.
+        /// It is named `cell-<pupil>`, or with the position of an additional work, `cell-2-<pupil>`.
         private let cell = Input.line("cell-{row}", maximumLength: CellEntry.longestComment + 100)
             .explained(.tr("The comment is too long.")).or("")
         private let was = Input.text("was-{row}", maximumLength: 500).optional
@@ -18,7 +19,7 @@ struct LessonInputs: Inputs {
         /// The hidden field with what a cell or another field said when the page was made.
         func was(_ field: String) -> Input<String?> { was.row(field.hasPrefix("cell-") ? String(field.dropFirst(5)) : field) }
 
-        /// Whose cells a form has, and for which work.
+        /// Returns the pupil and the work's position of every cell in a submitted form.
         func owners(in reader: FormReader) -> [(pupil: UUID, place: Int)] {
             reader.rows(of: cell).compactMap { row in
                 if let pupil = UUID(uuidString: row) { return (pupil, LessonWork.first) }
@@ -29,7 +30,8 @@ struct LessonInputs: Inputs {
             }
         }
 
-        /// Whether a field was sent otherwise than the page showed it. An untouched field is not saved: somebody else may have written there.
+        /// Whether a field's submitted value differs from what the page showed.
+        /// An untouched field is not saved: somebody else may have written there.
         func isChanged<Value>(_ input: Input<Value>, in reader: FormReader) -> Bool {
             reader.sentText(of: input).map { $0 != reader.sentText(of: was(input.name)) } ?? false
         }
@@ -39,7 +41,7 @@ struct LessonInputs: Inputs {
     struct Work: Inputs {
         let place: Int
         let title: Input<String?>
-        /// In tenths.
+        /// The work's weight, in tenths.
         let weight: Input<Int?>
 
         init(place: Int) {
@@ -52,7 +54,7 @@ struct LessonInputs: Inputs {
                 .converted(error, read: { LessonWork.tenths($0) }, written: { LessonWork(tenths: $0).weightText }).optional
         }
 
-        /// What it is in a lesson. Every lesson has the first, even before it is written down.
+        /// Returns this work as stored in a lesson. The first work exists even before the lesson is recorded.
         func stored(in lesson: WrittenLesson?) -> LessonWork? { lesson?.works[place] ?? (place == LessonWork.first ? LessonWork() : nil) }
 
         func fields(_ lesson: WrittenLesson?, _ form: FormRenderer) -> [Field] {
@@ -63,7 +65,7 @@ struct LessonInputs: Inputs {
 
     static let dueError = Phrase.tr("A day after the lesson, or nothing: then it is due in the next one.")
 
-    /// By which a refused form finds its gradebook again.
+    /// The gradebook's subject, needed to show the page again after a refused form.
     let subject = Input.storedName("subject").optional
     let topic = Input.line("topic", .tr("Topic"), maximumLength: 500).optional
     let homework = Input.line("homework", .tr("Homework"), maximumLength: 500).optional
@@ -75,13 +77,13 @@ struct LessonInputs: Inputs {
     let early = EarlyMarks.inputs
     /// Leads back to the lesson's keypad instead of the gradebook.
     let fromKeypad = Input.yesWhenSent("keypad", value: "1")
-    /// Where he chooses between what he typed and what another wrote; the row is the field's name.
+    /// The teacher's choice in an edit conflict: his own value or the other person's. `{row}` is the field's name.
     let choice = Input.choice("take-{row}", among: [("mine", true, nil), ("theirs", false, nil)]).many
 
     /// The names of the fields about the lesson as a whole and about its works.
     var names: [String] { [topic.name, homework.name, due.name] + works.flatMap { [$0.title.name, $0.weight.name] } }
 
-    /// What was sent for those fields and for the cells, letter by letter, by their names.
+    /// Returns the raw submitted text of the lesson's fields, works and cells, by field name.
     func sentTexts(_ reader: FormReader) -> [String: String] {
         var texts: [String: String] = [:]
         func add<Value>(_ input: Input<Value>) { texts[input.name] = reader.sentText(of: input) }
@@ -97,7 +99,7 @@ struct LessonInputs: Inputs {
         return texts
     }
 
-    /// The fields about the lesson as a whole, with the works that are asked for.
+    /// Returns the fields for topic, homework and due day, then those of the works at `places`.
     func fields(_ lesson: WrittenLesson?, works places: ClosedRange<Int>, _ form: FormRenderer) -> [Field] {
         [form.field(topic, lesson?.topic), form.field(homework, lesson?.homework), form.field(due, lesson?.due)]
             + works.filter { places.contains($0.place) }.flatMap { $0.fields(lesson, form) }

@@ -9,10 +9,10 @@ struct LessonMerge {
     /// The conflicting fields for which the teacher has not chosen a version.
     private(set) var undecided: Set<String> = []
 
-    /// - Parameter reader: of a form in which ``LessonEntries`` has found nothing wrong.
+    /// - Parameter reader: a form that ``LessonEntries`` has validated without errors.
     init(_ reader: FormReader) { self.reader = reader }
 
-    /// Whether what was typed into a field is to be written.
+    /// Whether a field's typed value should replace the stored one, `now`. A conflict is added to ``undecided``.
     mutating func isWanted(_ field: String, now: String) -> Bool {
         switch reader.form.edit(of: field, was: inputs.cells.was(field).name, choice: inputs.choice.row(field).name, now: now) {
         case .nothing: return false
@@ -23,15 +23,15 @@ struct LessonMerge {
         }
     }
 
-    /// What is to stand in a field.
+    /// Returns the value to store for a field: the typed one if it is to be written, otherwise `now`.
     mutating func value<Value: Equatable>(of input: Input<Value?>, now: Value?) -> Value? {
         let typed: Value? = reader[input]
         return typed != now && isWanted(input.name, now: input.text(of: now, for: reader.visit)) ? typed : now
     }
 
-    /// What the lesson's works are to be, by their places.
+    /// Returns the lesson's works after the merge, by position.
     ///
-    /// A work that gets its name weighs what its kind does, unless somebody has said otherwise (MK-5).
+    /// A work that gets its first title takes the usual weight of its kind, unless the teacher typed another (MK-5).
     mutating func works(of lesson: WrittenLesson?) -> [Int: LessonWork] {
         var works: [Int: LessonWork] = [:]
         for input in inputs.works {

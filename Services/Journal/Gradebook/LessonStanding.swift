@@ -4,28 +4,29 @@ import Kernel
 import Postgres
 import Web
 
-/// What a gradebook shows of results beside an open lesson: averages over its period, a planned control work, whether the period is closed.
+/// What a gradebook shows of results beside an open lesson: averages over its period, a planned control work, whether
+/// the period is closed.
 struct LessonStanding: Sendable {
     /// The values that the template shows.
     struct Shown: Encodable, Sendable, Equatable {
         /// The control work that is planned for the lesson (JR-12).
         let planned: String?
-        /// Where they are planned; nil for a substitute.
+        /// The address of the page that plans control works; nil for a substitute.
         let controlWorks: String?
-        /// Nil for a substitute.
+        /// The address of the page of results; nil for a substitute.
         let results: String?
-        /// All lessons of the period in one table.
+        /// The address of the table with all lessons of the period.
         let register: String
-        /// The same on paper.
+        /// The address of the period's table as a PDF.
         let pdf: String
-        /// Where homework is given with files, or to some pupils.
+        /// The address of the page for extra homework: with files, or for some pupils.
         let tasks: String
-        /// How many such tasks the lesson has; nil for none.
+        /// The number of the lesson's extra homework tasks; nil for none.
         let taskCount: Int?
-        /// That its period is closed, and who still writes there (BY-14).
+        /// A notice that the lesson's period is closed, and who may still write in it (BY-14).
         let lock: String?
         let isShut: Bool
-        /// Why marks are corrected; in a closed period alone.
+        /// The field for the reason of a correction; only in a closed period.
         let correction: Field?
         /// Whether the school has the mark `1`.
         let givesOnes: Bool
@@ -65,12 +66,12 @@ struct LessonStanding: Sendable {
 
     func average(of pupil: UUID, _ visit: Visit) -> String { marks[pupil].flatMap { Average($0, by: rules).text(visit.language) } ?? "" }
 
-    /// How it is reckoned; nil where nothing counts.
+    /// Returns how a pupil's average is calculated; nil if no mark counts.
     func explanation(of pupil: UUID, _ visit: Visit) -> String? {
         marks[pupil].flatMap { Average.explanation($0, visit.language, by: rules) }
     }
 
-    /// A planned control work is what the marks are for, until something else is written there.
+    /// Default values for the work's title and weight, taken from the planned control work; empty if none is planned.
     var offered: [String: String] { planned.map { ["work": $0, "weight": "\(ControlWork.weight)"] } ?? [:] }
 
     func shown(_ typed: Form?, _ errors: FieldErrors, _ visit: Visit) -> Shown {

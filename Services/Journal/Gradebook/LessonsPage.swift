@@ -4,8 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// Where a teacher begins, and what his application opens on (JR-21): today's lessons, each one press away from its open column, with what
-/// is still to be written; lessons of the last days that wait for that; and every class and subject he may write in.
+/// A teacher's start page, on which his app opens (JR-21).
+///
+/// It links today's lessons, with what is still to be recorded in each; recent lessons that are incomplete; and every
+/// gradebook that he may write in.
 struct LessonsPage: Page {
     struct Link: Encodable, Sendable, Equatable {
         let title: String
@@ -15,10 +17,10 @@ struct LessonsPage: Page {
 
     struct Lesson: Encodable, Sendable, Equatable {
         let title: String
-        /// When and where it is, and what is otherwise than usual.
+        /// The lesson's time and room, and any change from the timetable.
         let detail: String
         let address: String
-        /// The same lesson for a telephone.
+        /// The address of the lesson's keypad, its page for a phone.
         let keypad: String
         let isNow: Bool
         /// What is still to be written about it; nil for nothing, and as long as it has not begun.
@@ -33,10 +35,10 @@ struct LessonsPage: Page {
     let day: String
     let today: [Lesson]
     let hasToday: Bool
-    /// Today's meetings of his clubs and courses.
+    /// Today's meetings of the teacher's clubs and courses.
     let meetings: [Lesson]
     let isFree: Bool
-    /// Lessons of the days before.
+    /// Lessons of the last few days that still lack a topic or attendance.
     let waiting: [Lesson]
     let hasWaiting: Bool
     let waitingCount: Int
@@ -44,13 +46,13 @@ struct LessonsPage: Page {
     let due: [OwnDue]
     let classes: [Link]
     let hasClasses: Bool
-    /// The classes to choose among, where he has more gradebooks than a page lists.
+    /// Links that filter the gradebooks by class; empty unless the teacher has too many to list.
     let shelves: [LinkRow.Link]
     /// The gradebooks that the page lists: all, or those of the chosen class.
     let listed: [Link]
-    /// Whether he has the page of the whole school.
+    /// Whether the user may open the overview of the whole school.
     let seesSchool: Bool
-    /// For the presses that wait on his telephone.
+    /// The teacher's ID, by which the page finds the keypad presses queued on his phone.
     let teacher: UUID
     let reports: OwnReports
     let saved: String?
@@ -59,15 +61,15 @@ struct LessonsPage: Page {
 extension LessonsPage {
     struct Query: Inputs {
         let day = Input.day("day")
-        /// A class as it is written, `7Б`, or `clubs`.
+        /// The class whose gradebooks are listed, such as `7Б`, or `clubs`.
         let shelf = Input.line("of", maximumLength: 20)
         let saved = Input.saved
     }
 
     static let query = Query()
-    /// With more gradebooks than these he chooses a class first.
+    /// The maximum number of gradebooks listed at once; with more, the teacher chooses a class first.
     private static let listedAtMost = 20
-    /// For how many days it is said that something has not been written.
+    /// For how many days the page reminds of an incomplete lesson.
     private static let reminded = 6
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -2,15 +2,15 @@ import Foundation
 import Kernel
 import Web
 
-/// The works of the open lesson on its page, where there are more than the one that every lesson has.
+/// The columns and fields for additional graded works, on the page of the open lesson.
 struct OpenWorks: Encodable, Sendable, Equatable {
-    /// A pupil's cell for one of them.
+    /// A pupil's cell for one additional work.
     struct Cell: Encodable, Sendable, Equatable {
         let field: String
         let wasField: String
         let was: String
         let value: String
-        /// Whose it is and for what, for those who hear the page.
+        /// The label for screen readers, which names the pupil and the work.
         let label: String
         let isLong: Bool
         let isWrong: Bool
@@ -26,20 +26,20 @@ struct OpenWorks: Encodable, Sendable, Equatable {
         let title: String
     }
 
-    /// Above each column of the open lesson; none where it has one.
+    /// The headings of the open lesson's columns; empty if it has only one.
     let heads: [Head]
     let hasSeveral: Bool
-    /// What the further ones are and how much they weigh.
+    /// The fields for the title and weight of each additional work.
     let fields: [Field]
     /// The fields for adding a work; empty if the lesson has the maximum.
     let adding: [Field]
     let mayAdd: Bool
     /// Whether a new work was typed into a form that was refused.
     let isAdding: Bool
-    /// What works are usually called.
+    /// The usual titles of works, offered as suggestions.
     let kinds: [String]
 
-    /// - Parameter places: of the works that have a column.
+    /// - Parameter places: the positions of the works that have a column.
     init(_ places: [Int], _ lesson: WrittenLesson?, _ form: FormRenderer) {
         func fields(_ place: Int) -> [Field] { GradebookForm.inputs.works.first { $0.place == place }?.fields(lesson, form) ?? [] }
         heads =

@@ -5,18 +5,18 @@ import Kernel
 import Postgres
 import Web
 
-/// The lessons that somebody holds himself on some days, those that he has taken over among them, and the gradebooks in which he writes.
+/// The lessons that a teacher gives on some days, substitutions included, and the gradebooks he may write in.
 struct OwnLessons: Sendable {
     struct Lesson: Sendable {
         let slot: SchoolTimetable.Slot
-        /// `7 «Б»`; `7 «Б», 1 группа`.
+        /// The name of the class or group: `7 «Б»`; `7 «Б», 1 группа`.
         let name: String
         let grade: Int
         let key: LessonKey
         let bell: SchoolTimetable.Bell?
-        /// Whether he teaches there always; a lesson that he has taken over has an address of its own.
+        /// Whether the user is a regular teacher of the lesson; a substitute reaches it by a separate address.
         let isOwn: Bool
-        /// False once it is closed to him, with its period or by its age.
+        /// False once the lesson is locked for the user, because its period is closed or it is too old.
         let mayWrite: Bool
 
         var keypad: String {
@@ -39,15 +39,15 @@ struct OwnLessons: Sendable {
         var className: ClassName?
     }
 
-    /// In the order in which they begin.
+    /// The lessons, sorted by start time.
     let lessons: [Lesson]
-    /// When the clubs and courses that he teaches meet on the last of the days.
+    /// The meetings of the teacher's clubs and courses on the last day of the range.
     let meetings: [ClubTimetable.Meeting]
     let gradebooks: [Gradebook]
-    /// What is written about them.
+    /// Which parts of each lesson are recorded, by lesson ID.
     private let written: [UUID: Written]
 
-    /// What is written about a lesson.
+    /// Which parts of a lesson are recorded: topic, homework and attendance.
     struct Written: Sendable {
         let hasTopic: Bool
         let hasHomework: Bool

@@ -5,8 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// A page of the class's journal as it is printed and kept: all lessons of a period in one subject, pupils down, days across, and beside
-/// them what was taught. Each day leads to its lesson, where one writes.
+/// The page of a class's register in its printed layout: all lessons of a period in one subject.
+/// Pupils are rows and days are columns, with the topics beside them. Each day links to its lesson in the gradebook.
 struct RegisterPage: Page {
     struct Column: Encodable, Sendable, Equatable {
         let day: String
@@ -21,7 +21,7 @@ struct RegisterPage: Page {
         let name: String
         let cells: [GradebookPage.Cell]
         let average: String
-        /// What he has come to.
+        /// The pupil's final mark for the period; empty until it is set.
         let result: String
         /// `прибыл 12.11, выбыл 26.12`; nil for somebody who was there throughout.
         let stay: String?
@@ -41,22 +41,22 @@ struct RegisterPage: Page {
     let period: String
     let periods: Pager
     let gradebook: String
-    /// Its spreads as they stand in the class's book.
+    /// The address of the PDF with these pages of the class's printed register.
     let pdf: String
     let columns: [Column]
     let rows: [Row]
     let lessons: [Lesson]
     let isEmpty: Bool
-    /// Who has too few marks to be assessed, while the period lasts.
+    /// The names of the pupils who have too few marks to be assessed; nil once the period is over.
     let few: String?
-    /// Whose marks have still to come.
+    /// The names of the pupils who still owe a mark.
     let owing: String?
 }
 
 extension RegisterPage {
     struct Query: Inputs {
         let subject = Input.storedName("subject")
-        /// `2026-2`, or `2026` for the whole year.
+        /// The period to show: `2026-2`, or `2026` for the whole year.
         let period = Input.line("period", maximumLength: 20)
     }
 
@@ -110,7 +110,7 @@ extension RegisterPage {
         owing = names { read.owing.contains($0.id) }
     }
 
-    /// AB-5: whyever somebody was away, the register has «н»; who came late was there.
+    /// Returns a pupil's cell as the register shows it: «н» for any absence, and no sign for lateness (AB-5).
     static func cell(_ cells: LessonCells?, place: Int, isReleased: Bool) -> GradebookPage.Cell {
         var shown = cells
         let state = cells?.attendance?.state

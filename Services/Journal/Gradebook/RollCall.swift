@@ -31,12 +31,12 @@ struct RollCall {
         return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/roll", key.classID, key.day, number)
     }
 
-    /// Whether a lesson has begun and nothing says yet who was there.
+    /// Whether a lesson has begun and its attendance is not yet recorded.
     static func isDue(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
         try hasBegun(key, timetable, visit) && OwnLessons.written([key.lessonID], in: tx)[key.lessonID]?.isCalled != true
     }
 
-    /// Notes that it is known who was there. The lesson is written down already.
+    /// Marks a lesson's attendance as taken. The lesson's row must already exist.
     static func record(_ key: LessonKey, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("update lesson set called_at = \(now) where id = \(key.lessonID) and called_at is null")
     }
@@ -45,7 +45,8 @@ struct RollCall {
         visit.zone.date(key.day, timetable.bell(key.number, of: key.classID, on: key.day)?.starts ?? .midnight) <= visit.now
     }
 
-    /// Changes no cell. If the lesson is closed, or somebody has marked an absence meanwhile, the teacher is taken to the lesson instead.
+    /// Records that everybody was present, without changing any cell.
+    /// If the lesson is closed, or somebody has marked an absence meanwhile, it redirects to the lesson instead.
     private func save(_ visit: Visit) async throws -> Answer {
         let address = try await database.transaction { [outbox] tx -> String in
             let learners = try Learners(visit, in: tx)

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What stands in a gradebook beside the open lesson: all lessons of its term that are written down or have been, in their order.
+/// The term's other lessons that a gradebook shows beside the open one: those recorded or already held, in order.
 struct TermLessons: Sendable {
     struct Lesson: Sendable {
         let id: UUID
@@ -12,7 +12,7 @@ struct TermLessons: Sendable {
         let number: Int
         /// Nil while nobody has written anything about it.
         let written: WrittenLesson?
-        /// Of its works; a lesson that is not written down has room for the first.
+        /// The positions of the lesson's works; just the first for a lesson that is not recorded.
         let places: [Int]
 
         init(id: UUID, day: Day, number: Int, written: WrittenLesson?) {
@@ -21,7 +21,7 @@ struct TermLessons: Sendable {
         }
     }
 
-    /// The open lesson, where it is written down among those of the term.
+    /// The open lesson's record; nil if it is not among the term's recorded lessons.
     let open: WrittenLesson?
     let before: [Lesson]
     let after: [Lesson]

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a teacher gives to do beside the homework of a lesson: with files, or to some of his pupils.
+/// The page where a teacher sets extra homework for a lesson: with files, or for some pupils only.
 struct ExtraHomeworkPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let text: String
@@ -14,7 +14,7 @@ struct ExtraHomeworkPage: Page {
         let files: [AttachedLink]
         let hasFiles: Bool
         let withdrawal: Confirmation
-        /// What speaks against it by the norms of homework.
+        /// Warnings that the homework exceeds the norms.
         let warnings: [String]
     }
 
@@ -39,7 +39,7 @@ struct ExtraHomeworkPage: Page {
     let files: Field
     let boxes: [Box]
     let wrongPupils: String?
-    /// Whether somebody is chosen already.
+    /// Whether the list of pupils has a selection or an error.
     let isForSome: Bool
     let rows: [Row]
     let isEmpty: Bool

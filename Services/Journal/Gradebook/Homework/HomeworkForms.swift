@@ -6,14 +6,14 @@ import Messaging
 import Postgres
 import Web
 
-/// A teacher gives homework with files, or to some of his pupils, and takes it back.
+/// Handles the forms by which a teacher sets and withdraws homework with files, or for some pupils only.
 struct HomeworkForms {
     struct Fields: Inputs {
         let text = Input.text("text", .tr("What is to be done"), maximumLength: ExtraHomework.longest)
         let due = Input.day("due", .tr("Due on"), hint: .tr("Empty: for the next lesson.")).explained(LessonInputs.dueError).optional
         let minutes = HomeworkMinutes.input
         let files = Input.file("files", .tr("Files")).many
-        /// Nobody for everybody.
+        /// The pupils who get the task; empty means all of them.
         let pupils = Input.identifier("pupil").many
     }
 
@@ -21,7 +21,7 @@ struct HomeworkForms {
     let database: Database
     let outbox: Outbox
 
-    /// How far ahead it can be due, in days.
+    /// How many days after its lesson a task may be due.
     private static let farthest = 60
 
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

@@ -3,13 +3,13 @@ import Kernel
 import Postgres
 import Web
 
-/// A lesson that the reader teaches, as a path names it by `{class}` or `{group}`, `{day}` and `{number}`, or by the `{lesson}` that he has
-/// taken over.
+/// A lesson that the user teaches, resolved from the request's path.
+/// The path has `{class}` or `{group}` with `{day}` and `{number}`, or `{lesson}` for a substitute.
 struct TaughtLesson: Sendable {
     let learners: Learners
     let key: LessonKey
     let slot: SchoolTimetable.Slot
-    /// The day of their next lesson in the subject.
+    /// The day of the same pupils' next lesson in the subject.
     let next: Day?
 
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
@@ -25,14 +25,14 @@ struct TaughtLesson: Sendable {
         next = timetable.step(from: found.key, by: 1) { $0.subject == found.slot.subject && $0.part?.id == found.slot.part?.id }?.day
     }
 
-    /// Where it is written down.
+    /// The address of the lesson in the gradebook.
     var gradebook: String {
         learners.only != nil
             ? learners.address(key.day, key.number)
             : TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.groupID)
     }
 
-    /// The page with its extra homework.
+    /// Returns the address of the page with the lesson's extra homework.
     func tasks(isSaved: Bool = false) -> String { learners.homeworkAddress(key.day, key.number, isSaved: isSaved) }
 
     /// The address at which a task of its extra homework is withdrawn.
@@ -46,7 +46,7 @@ struct TaughtLesson: Sendable {
             "/journal/groups/{group}/lessons/{day}/{number}/homework/{task}/withdrawal", learners.id, key.day, key.number, task)
     }
 
-    /// The address of a file that is attached to such a task.
+    /// Returns the address of a file that is attached to a task of the lesson's extra homework.
     func address(ofFile file: UUID, task: UUID) -> String {
         if let only = learners.only {
             return Routes.address("/journal/lessons/{lesson}/homework/{task}/files/{file}", only.heldID, task, file)

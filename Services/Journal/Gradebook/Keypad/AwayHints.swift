@@ -4,9 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// Who seems to miss a lesson, by the turnstile and the parents' notes. Nothing is recorded of it until the teacher says so.
+/// The pupils who seem to be absent from a lesson, judging by the turnstile and the parents' notes.
+/// These are hints: no absence is recorded until the teacher confirms it.
 struct AwayHints: Sendable {
-    /// In the order of the register. Whoever has an entry in the lesson, or is released from it, is not among them.
+    /// The pupils who seem absent, in the register's order, except those with an entry in the lesson or a release.
     let pupils: [ChildRecord]
     /// Whether anybody has passed the school's gate today: only then does it mean something that a pupil has not.
     let isGateInUse: Bool

@@ -1,6 +1,6 @@
 import Events
 
-/// A key that changes one pupil's cell. It changes what it is about and keeps the rest: «5» after «оп» makes «оп 5».
+/// A keypad key that edits one pupil's cell. It changes only its own part of the cell: «5» after «оп» gives «оп 5».
 enum CellKey: Sendable, Equatable {
     case mark(String)
     /// A second mark for the same work: `4/3` (MK-2).
@@ -8,14 +8,14 @@ enum CellKey: Sendable, Equatable {
     /// Another attempt: `2→4` (MK-6).
     case retake(String)
     case sign(AttendanceState, AbsenceReason?)
-    /// «Точка» (MK-4).
+    /// «Точка»: a dot for a mark that the pupil still owes (MK-4).
     case owed
     case comment(String?)
     case erase
 
     static let numbers = ["5", "4", "3", "2", "1"]
 
-    /// The keys by what their buttons send.
+    /// All keys, each with the text that its button sends.
     static let all: [(text: String, key: CellKey)] =
         (numbers + ["зач", "незач"]).map { ($0, .mark($0)) } + numbers.map { ("/" + $0, .second($0)) }
         + numbers.map { ("→" + $0, .retake($0)) } + [
@@ -31,7 +31,7 @@ enum CellKey: Sendable, Equatable {
         }
     }
 
-    /// What a cell says after the press; nil if the key needs a mark that is not there. Pressed twice, a key does no more than once.
+    /// Returns the cell after the press; nil if the key needs a mark and the cell has none. The press is idempotent.
     func applied(to cell: CellEntry) -> CellEntry? {
         func with(_ parts: [[String]], comment: String?) -> CellEntry {
             CellEntry(

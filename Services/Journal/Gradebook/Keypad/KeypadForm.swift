@@ -6,7 +6,8 @@ import Messaging
 import Postgres
 import Web
 
-/// The routes of a lesson's keypad. A browser is led back to the page; `keypad.js` and other programs get the lesson as it is now.
+/// The routes of a lesson's keypad.
+/// A browser is led back to the page; `keypad.js` and other programs get the lesson as it is now.
 struct KeypadForm {
     let database: Database
     let outbox: Outbox

@@ -6,9 +6,9 @@ import Web
 struct KeypadInputs: Inputs {
     enum Key: Sendable, Equatable {
         case cell(CellKey)
-        /// «Поставить им „н“», for the pupils in `away`.
+        /// «Поставить им „н“»: marks the pupils in `away` as absent.
         case absent
-        /// «Все были».
+        /// «Все были»: records that everybody was present.
         case present
         case undo
         /// Leads to the pupil's remarks.
@@ -18,7 +18,7 @@ struct KeypadInputs: Inputs {
     /// What a mark is for.
     enum Work: Sendable, Equatable {
         case place(Int)
-        /// A work that the lesson gets with its first mark.
+        /// A new work of this kind, which is added to the lesson with its first mark.
         case kind(WorkKind)
 
         static let kinds: [WorkKind] = [.answer, .homework, .independent]
@@ -36,13 +36,13 @@ struct KeypadInputs: Inputs {
     let work = Input.choice("work", among: works).or(.place(LessonWork.first))
     let comment = Input.line("comment", .tr("Comment on the mark"), maximumLength: CellEntry.longestComment).optional
     let away = Input.identifier("away").many
-    /// Names the press, so that it counts once and can be undone.
+    /// The idempotency token of the press, by which it counts once and can be undone.
     let token = Input.identifier("press").optional
     /// The token of the press to undo.
     let undone = Input.identifier("undone").optional
-    /// Who pressed. A press that has waited on a telephone is not taken in the name of whoever has signed in since.
+    /// The teacher who pressed. A press that was queued on a phone is refused if another user has signed in since.
     let teacher = Input.identifier("teacher").optional
     let ahead = EarlyMarks.inputs.ahead
-    /// For what each cell said when the teacher last saw it.
+    /// The hidden fields with each cell's text as the teacher last saw it.
     let cells = LessonInputs.Cells()
 }

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The lesson that the path of a keypad names, with what stands in it.
+/// The lesson that a keypad's path names, with its marks, attendance and works.
 struct KeypadLesson: Sendable {
     let learners: Learners
     let timetable: SchoolTimetable
@@ -20,7 +20,8 @@ struct KeypadLesson: Sendable {
     let notes: NotesOfLesson
     /// The reader's own presses.
     let presses: [LessonPress]
-    /// By place. The first is always there; while it has no name, a planned control work stands for it.
+    /// The lesson's graded works, by position.
+    /// The first always exists; while it has no title, a planned control work takes its place.
     let works: [Int: LessonWork]
 
     /// - Parameter isWriting: locks the lesson before its cells are read.
@@ -55,15 +56,15 @@ struct KeypadLesson: Sendable {
 
     func cell(of pupil: UUID, place: Int) -> CellEntry { cells[pupil]?.entry(of: place) ?? .empty }
 
-    /// The places of the works for which a pupil has something.
+    /// Returns the positions of the works for which a pupil's cell is not empty.
     func filledPlaces(of pupil: UUID) -> [Int] { works.keys.sorted().filter { cell(of: pupil, place: $0) != .empty } }
 
-    /// Where the work of a kind stands; nil if the lesson has none. A first work without a name is the answer in the lesson.
+    /// Returns the position of the lesson's work of a kind, or nil. An untitled first work counts as `.answer`.
     func place(of kind: WorkKind) -> Int? { works.keys.sorted().first { (works[$0]?.title == nil ? .answer : works[$0]?.kind) == kind } }
 
     var freePlace: Int? { LessonWork.places.first { works[$0] == nil } }
 
-    /// Whether a mark is given here: the first grade has no marks of five, and not every school has a `1`.
+    /// Whether this mark may be given here: the first grade has no numeric marks, and not every school has a `1`.
     func gives(_ mark: String) -> Bool { rules.gives(mark) && (learners.home.name.grade != 1 || !CellKey.numbers.contains(mark)) }
 
     func name(of pupil: UUID) -> String { learners.pupils.first { $0.id == pupil }?.listedName ?? "" }
@@ -74,6 +75,6 @@ struct KeypadLesson: Sendable {
         Routes.address("/journal/children/{child}/remarks", pupil, query: ["lesson": "\(key.day)/\(key.number)"])
     }
 
-    /// Whether the reader writes to a pupil's family: a substitute does not, and nobody does once the pupil has left.
+    /// Whether the user may write remarks about a pupil: a substitute may not, and nobody may once the pupil has left.
     func hasRemarks(for pupil: UUID, _ visit: Visit) -> Bool { learners.only == nil && !learners.roll.hasGone(pupil, by: visit.today) }
 }

@@ -16,10 +16,10 @@ struct KeypadPage: Page {
     struct Sign: Encodable, Sendable, Equatable {
         let text: String
         var isBad = false
-        /// A sign in letters, which is no mark.
+        /// Whether it is an abbreviation such as «н», rather than a mark.
         var isWord = false
         var hasComment = false
-        /// What it means, for those who hear the page.
+        /// The sign's meaning, for screen readers.
         var meaning: String?
     }
 
@@ -28,13 +28,13 @@ struct KeypadPage: Page {
         let surname: String
         let given: String
         let signs: [Sign]
-        /// Whether he seems to be away and nothing is recorded of it.
+        /// Whether the pupil seems to be absent, though no absence is recorded yet.
         let isAway: Bool
-        /// `оценки 4, 5, 3; средний 4,00`.
+        /// The pupil's recent marks and average: `оценки 4, 5, 3; средний 4,00`.
         let standing: String
-        /// Of his first mark.
+        /// The comment on the pupil's first mark.
         let comment: String?
-        /// What his cells say, sent along with a press.
+        /// Hidden fields with the current text of the pupil's cells, sent with a press to detect conflicts.
         let seen: [Hidden]
         let remarks: String?
         let isChosen: Bool
@@ -57,7 +57,7 @@ struct KeypadPage: Page {
     /// The teacher's last press.
     struct Last: Encodable, Sendable, Equatable {
         let text: String
-        /// By which it is undone; nil once it has been.
+        /// The token that undoes the press; nil once it has been undone.
         let token: UUID?
     }
 
@@ -77,7 +77,7 @@ struct KeypadPage: Page {
     static let template = "keypad/show"
     let title: String
     let section = "gradebook"
-    /// `23 ноября, 1-й урок, до 9:15`.
+    /// The lesson's date, number and end: `23 ноября, 1-й урок, до 9:15`.
     let when: String
     let address: String
     let teacher: UUID
@@ -87,7 +87,7 @@ struct KeypadPage: Page {
     let works: [Work]
     /// The marks of the first row of keys: 5 to 2, or «зач» and «незач» in the first grade.
     let keys: [Key]
-    /// All marks of five that are given here.
+    /// The keys of all numeric marks that may be given in this class.
     let numbers: [Key]
     let givesOnes: Bool
     let last: Last?
@@ -95,11 +95,12 @@ struct KeypadPage: Page {
     /// Whether the teacher has said that marks are meant for a lesson that has not begun.
     let isAhead: Bool
     let isShut: Bool
-    /// That its period is closed, and who still writes there (BY-14).
+    /// A notice that the lesson's period is closed, and who may still write in it (BY-14).
     let lock: String?
     let correction: Field?
     let commentField: Field
-    /// Whether «Все были» stands among the other keys: the strip names pupils who may have come without a card.
+    /// Whether «Все были» is shown among the other keys.
+    /// That is so while the strip lists pupils as absent, since they may have come without a card.
     let offersRoll: Bool
     let hasRemarks: Bool
     let plan: KeypadPlan
@@ -114,7 +115,7 @@ extension KeypadPage {
     }
 
     static let query = Query()
-    /// The last press is shown, and can be undone from the page, for so long.
+    /// How long the page shows the last press and offers to undo it.
     private static let shownPress: TimeInterval = 3600
     private static let shownNames = 3
 
@@ -146,7 +147,7 @@ extension KeypadPage {
         plan = KeypadPlan(lesson, read.offer, read.load, visit)
     }
 
-    /// The lesson's works, and the usual ones that it can still get.
+    /// Returns the choices of what a mark is for: the lesson's works, then the usual kinds that can still be added.
     private static func works(of lesson: KeypadLesson, chosen: KeypadInputs.Work?, _ visit: Visit) -> [Work] {
         func title(_ kind: WorkKind?) -> String {
             switch kind {
@@ -248,7 +249,7 @@ extension KeypadPage {
             ].compactMap(\.self)
         }
 
-        /// What stands beside a pupil of whom nothing is recorded.
+        /// Returns the hint beside a pupil who has no entry in the lesson: a release, or a probable absence.
         private func unwritten(_ pupil: UUID, isAway: Bool, _ visit: Visit) -> [Sign] {
             if releases.release(of: pupil, from: lesson.slot.subject, on: lesson.key.day) != nil {
                 return [Sign(text: Release.sign, isWord: true, meaning: visit.tr("released"))]

@@ -1,15 +1,16 @@
 import Kernel
 import Web
 
-/// Topic and homework below a lesson's keypad. They are saved by the gradebook's form, which also decides between two teachers.
+/// Topic and homework below a lesson's keypad.
+/// They are saved by the gradebook's form, which also decides between two teachers.
 struct KeypadPlan: Encodable, Sendable, Equatable {
     let address: String
     let subject: String
     let fields: [Field]
-    /// What ``fields`` said.
+    /// Hidden fields with the original values of ``fields``, to detect concurrent edits.
     let before: [KeypadPage.Hidden]
     let saved: String?
-    /// Where homework is given with files, for another day or to some pupils.
+    /// The address of the page for homework with files, for another day or for some pupils.
     let tasks: String
     let gradebook: String
     let offer: PlanOffer.Shown

@@ -15,10 +15,10 @@ struct LessonPress: Sendable {
     let isUndone: Bool
     let at: Date
 
-    /// After this long a press is forgotten. One that comes again then is judged by the cell alone.
+    /// How long a press is stored. One that is resent later is checked only against the cell's current content.
     private static let life: TimeInterval = 14 * 86_400
 
-    /// A cell field by field, for not every cell can be read back from its text: «оп 5» may be five minutes or a mark.
+    /// A cell stored field by field, because its text can be ambiguous: «оп 5» may be five minutes or a mark.
     private struct StoredCell: Codable, Sendable {
         let mark: String?
         let comment: String?
@@ -86,7 +86,7 @@ struct LessonPress: Sendable {
 }
 
 extension [LessonPress] {
-    /// The cells that the last press which changed something has changed.
+    /// The rows, one per cell, of the last press that changed anything.
     var latest: [LessonPress] {
         let changing = filter { $0.was != $0.became }
         return changing.filter { $0.step == changing.last?.step }

@@ -13,7 +13,7 @@ struct PressKey {
         let text: String
         /// The button that sends the press again, and the fields that it changes; nil where that would not help.
         var again: (title: String, fields: [String: String])?
-        /// Of the reason for a correction.
+        /// The validation errors of the field with the reason for a correction.
         var errors = FieldErrors()
         var isConflict = false
     }
@@ -58,7 +58,8 @@ struct PressKey {
         }
     }
 
-    /// The cell that a key changes and what it is to say. `work` is given where the press brings the work into being, or names it.
+    /// Returns the cell that a key changes and its new content.
+    /// `work` is set where the press creates the work or gives it a title.
     private func change(by key: CellKey) throws -> (pupil: UUID, place: Int, work: LessonWork?, entry: CellEntry) {
         guard let pupil = reader[inputs.pupil] else { throw Refusal(text: visit.tr("Choose a pupil first.")) }
         guard lesson.learners.pupils.contains(where: { $0.id == pupil }) else { throw Problem.notFound }
@@ -99,9 +100,10 @@ struct PressKey {
         }
     }
 
-    /// Asks before it overwrites what somebody else has written since the teacher last saw the cell.
+    /// Throws a refusal that asks before overwriting what somebody else wrote since the teacher last saw the cell.
     ///
-    /// Presses that waited for a network all name the cell as it was before the first, so what he left there himself counts as seen.
+    /// Presses queued offline all carry the cell as it was before the first, so what the teacher's own last press left
+    /// there counts as seen.
     private func checkSeen(_ now: CellEntry, of pupil: UUID, place: Int, wanted: CellEntry) throws {
         let was = inputs.cells.was(inputs.cells.cell(pupil, place: place).name)
         let own = lesson.presses.filter { $0.pupil == pupil && $0.place == place }
@@ -111,7 +113,8 @@ struct PressKey {
             again: (wanted == .empty ? visit.tr("Erase") : visit.tr("Write «%@»", wanted.text), [was.name: now.text]), isConflict: true)
     }
 
-    /// «н», or the reason of their parents' note (AB-2), for those of the hinted pupils who still have no entry.
+    /// Returns the absences to record for the pupils in `away` who still have no entry.
+    /// Each is «н», or has the reason from the parents' note (AB-2).
     private func absences() -> [UUID: CellEntry] {
         let away = Set(reader[inputs.away] ?? [])
         let pupils = lesson.learners.pupils.map(\.id).filter { away.contains($0) && lesson.filledPlaces(of: $0).isEmpty }

@@ -12,7 +12,7 @@ struct RemarkForm {
     let database: Database
     let outbox: Outbox
 
-    /// What a page says after a form.
+    /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
         case written, repeated, corrected, withdrawn
 
@@ -26,7 +26,7 @@ struct RemarkForm {
         }
     }
 
-    /// The pupil, his class's timetable and what he has of it. The route has already checked that the reader teaches him.
+    /// Returns the pupil, his class's timetable and his groups. The route has checked that the user teaches him.
     static func pupil(
         _ child: UUID, in transaction: borrowing Transaction
     ) throws -> (record: ChildRecord, timetable: SchoolTimetable, groups: OwnGroups) {
@@ -35,7 +35,7 @@ struct RemarkForm {
         return (record, timetable, try OwnGroups.of([child], in: transaction))
     }
 
-    /// The lesson of `2026-11-20/3`, from whose page he came; nil when his class has none there.
+    /// Returns the pupil's lesson that a text such as `2026-11-20/3` names; nil if he has no such lesson.
     static func lesson(
         _ text: String, of pupil: ChildRecord, _ timetable: SchoolTimetable, _ groups: OwnGroups
     ) -> (key: LessonKey, slot: SchoolTimetable.Slot)? {

@@ -8,14 +8,14 @@ struct RemarkInputs: Inputs {
     }
 
     let text = Input.text("text", .tr("Text"), maximumLength: Remark.longest)
-    /// The lesson from whose page he came: `2026-11-20/3`.
+    /// The lesson from whose page the teacher came: `2026-11-20/3`.
     let lesson = Input.line("lesson", maximumLength: 20).optional
-    /// Sent again with it, it is the same remark.
+    /// The form's idempotency token: sending the form twice creates one remark.
     let token = Input.identifier("id").optional
-    /// What the same form has written before, where the new text takes its place.
+    /// The ID of the remark that this form created earlier, when the new text is to replace it.
     let corrected = Input.identifier("corrects").optional
     private let readers = Input.choice("for", of: Readers.allCases).or(.parents)
 
-    /// The pupil reads only what was sent as `both`, to the letter: anything else is for the parents alone.
+    /// Whether the text is hidden from the pupil. It is, unless the field `for` is exactly `both`.
     func isForParentsOnly(_ reader: FormReader) -> Bool { reader.sentText(of: readers) != Readers.both.rawValue }
 }

@@ -7,7 +7,7 @@ import Messaging
 import Postgres
 import Web
 
-/// A teacher's words about one pupil: what was written lately and a form, for new words or for correcting old ones.
+/// The page with the recent remarks and comments about one pupil, and a form to write or correct one.
 struct RemarkPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let day: String
@@ -19,18 +19,19 @@ struct RemarkPage: Page {
         let withdrawal: Confirmation?
     }
 
-    /// The lesson from which he came.
+    /// The lesson from whose page the teacher came.
     struct Lesson: Encodable, Sendable, Equatable {
         let title: String
         let address: String
         let keypad: String
     }
 
-    /// What was written by the same form before.
+    /// The remark that the same form has already created, with another text.
     struct Before: Encodable, Sendable, Equatable {
         let id: String
         let text: String
-        /// Only words for the same readers can be corrected: those for the parents never become the pupil's.
+        /// Whether the new text may replace it.
+        /// Both must have the same audience, so that a remark for the parents never becomes visible to the pupil.
         let isCorrectable: Bool
     }
 
@@ -46,14 +47,14 @@ struct RemarkPage: Page {
     let text: Field
     let isForBoth: Bool
     let lesson: Lesson?
-    /// `2026-11-20/3`, sent along with the form.
+    /// The lesson that the teacher came from, as `2026-11-20/3`; sent along with the form.
     let lessonKey: String
     let done: String?
     let before: Before?
-    /// Whether old words are being corrected, and for whom they are.
+    /// Whether the form corrects an existing remark or comment.
     let isCorrection: Bool
     let isCorrectionForBoth: Bool
-    /// Where it is written down with which marks he came.
+    /// The address of the page for the marks that the pupil brought from an earlier school.
     let earlierMarks: String
 }
 
