@@ -16,7 +16,7 @@ struct ClassGroupsPage: Page {
     struct Column: Encodable, Sendable, Equatable {
         let title: String
         let size: Int
-        /// None where the reader may not open it.
+        /// The address of the group's page; nil if the user may not open it.
         let address: String?
         let teachers: String?
         /// The pupils' names, for a reader who may not edit the table.
@@ -57,7 +57,8 @@ struct ClassGroupsPage: Page {
         let teachers: [Naming]
         let from: Field
         let isOpen: Bool
-        /// Nil once the groups have their own lessons, and for a reader who does not make the timetable.
+        /// The form that splits the subject's lessons between the groups.
+        /// Nil once the groups have their own lessons, and for a user who may not edit the timetable.
         var undivided: DivideLessonsOffer?
     }
 
@@ -72,7 +73,7 @@ struct ClassGroupsPage: Page {
     let mayManage: Bool
     let place: String
     let divide: String
-    /// Which subject, how many groups, dealt how, from when, with which other class.
+    /// The fields of the form that divides the class: subject, number of groups, distribution, other class, first day.
     let dividing: [Field]
     let saved: String?
     let alarm: String?
@@ -189,9 +190,9 @@ extension ClassGroupsPage {
 
     struct Reading: Sendable {
         let record: ClassRecord
-        /// Today; before the school year begins its first day, for which one plans then.
+        /// The day for which groups are shown: today, or the first day of the school year if that is still ahead.
         let day: Day
-        /// Those of the school, in their order.
+        /// All classes of the school, in order.
         let classes: [ClassRecord]
         let pupils: [ChildRecord]
         let divisions: [SchoolDivisions.Division]

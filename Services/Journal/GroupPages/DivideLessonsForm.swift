@@ -10,9 +10,9 @@ struct DivideLessonsForm {
     struct Fields: Inputs {
         let subject = Input.storedName("subject")
         let from = Input.holdsFrom
-        /// By group.
+        /// The teacher of each group; `{row}` is the group's ID.
         let teacher = Input.identifier("teacher-{row}").explained(.tr("Choose a teacher of the school.")).optional
-        /// By group.
+        /// The room of each group; `{row}` is the group's ID.
         let room = Input.line("room-{row}", maximumLength: 80).optional
         let anyway = Input.anyway
     }
@@ -62,7 +62,8 @@ struct DivideLessonsForm {
         return (from, teaching)
     }
 
-    /// Checks the lines after they are written, so that the groups are checked against each other too.
+    /// Throws if the added timetable lines clash with others.
+    /// It runs after they are written, so that the groups are checked against each other too.
     private static func refuseClashes(
         of added: [TimetableLine], from day: Day, _ school: UUID, _ visit: Visit, in transaction: borrowing Transaction
     ) throws {
@@ -79,7 +80,8 @@ struct DivideLessonsForm {
     }
 }
 
-/// The form of ``DivideLessonsForm`` on a class's page, shown while the timetable has a divided subject for the whole class.
+/// The form of ``DivideLessonsForm`` on a class's page, shown while the timetable has a divided subject for the whole
+/// class.
 struct DivideLessonsOffer: Encodable, Sendable, Equatable {
     struct Group: Encodable, Sendable, Equatable {
         let fields: [Field]
@@ -119,7 +121,7 @@ struct DivideLessonsOffer: Encodable, Sendable, Equatable {
         clash = form.errors["clash"]
     }
 
-    /// `вторник, урок 3`.
+    /// Returns a line's weekday and lesson number: `вторник, урок 3`.
     static func hour(of line: TimetableLine, _ visit: Visit) -> String {
         "\(visit.format.weekday(visit.today.monday + line.weekday - 1)), \(visit.tr("lesson %@", line.number))"
     }

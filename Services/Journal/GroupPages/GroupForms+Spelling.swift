@@ -3,7 +3,7 @@ import Postgres
 import Web
 
 extension GroupForms {
-    /// Asks once about a probable slip in a typed subject, by the subjects of the school's timetable and groups.
+    /// Asks the user once to confirm a typed subject that looks like a misspelling of one that the school has.
     func checkSpelling(ofSubject subject: String, at school: UUID, _ reader: FormReader) async throws {
         let known = try await database.rows(
             """

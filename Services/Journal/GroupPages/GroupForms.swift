@@ -7,7 +7,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the deputy head and the curator decide about groups. Every form may be sent twice: the second time changes nothing.
+/// Handles the forms by which the deputy head and the curator manage groups. Every form is idempotent.
 struct GroupForms {
     let database: Database
     let outbox: Outbox
@@ -65,7 +65,8 @@ struct GroupForms {
         let (inputs, reader) = (GroupInputs.placing, try await visit.formReader())
         let school = try await school(ofClass: schoolClass)
         var errors = FieldErrors()
-        /// The rows that the user has edited. The others are skipped, because somebody else may have changed them meanwhile.
+        /// The rows that the user has edited.
+        /// The others are skipped, because somebody else may have changed them meanwhile.
         func changed<Value>(_ column: Input<Value?>) -> [UUID: Value?] {
             var edits: [UUID: Value?] = [:]
             for row in reader.rows(of: column) {
@@ -161,7 +162,7 @@ struct GroupForms {
         return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))
     }
 
-    /// Pupils join a group that names its members one by one.
+    /// Adds pupils to a group whose members are listed individually, such as a club.
     func join(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
         guard !group.kind.takesWholeClasses, group.kind != .subgroup else { throw Problem.notFound }

@@ -26,16 +26,16 @@ enum GroupInputs {
     struct Placing: Inputs {
         let subject = Input.storedName("subject")
         let from = GroupInputs.from
-        /// By pupil.
+        /// Each pupil's group; `{row}` is the pupil's ID.
         let place = Input.line("place-{row}", maximumLength: 36)
             .converted(.tr("Choose one."), read: { Place($0) }, written: { $0.text }).optional
-        /// By group; empty for nobody.
+        /// Each group's teacher, empty for none; `{row}` is the group's ID.
         let teacher = Input.identifier("teacher-{row}").explained(.tr("Choose a teacher of the school.")).optional
-        /// What the page showed in one of the two, by its name.
+        /// The value that the page showed in a `place` or `teacher` field; `{row}` is that field's name.
         let was = Input.line("was-{row}", maximumLength: 36).optional
     }
 
-    /// Where a pupil is put.
+    /// The group that a pupil is put in, or none.
     enum Place: Equatable {
         case group(UUID)
         case nowhere
@@ -49,9 +49,9 @@ enum GroupInputs {
         var text: String { groupID?.text ?? "none" }
     }
 
-    /// Makes a merged class, a club or a course; whole classes and their parts have places of their own.
+    /// The fields that create a merged class, a club or a course. Whole classes and subgroups are created elsewhere.
     struct Founding: Inputs {
-        /// Sent again with it, it is the same group.
+        /// The form's idempotency token: sending the form twice creates one group.
         let token = Input.identifier("id").optional
         let kind = Input.choice("kind", .tr("What it is"), of: [GroupKind.merged, .club, .course]) { .tr($0.english) }
         let title = GroupInputs.title.assisted(placeholder: .verbatim("10А + 10Б"))
@@ -59,15 +59,15 @@ enum GroupInputs {
         let classes = Input.identifier("class").many
     }
 
-    /// Names a teacher.
+    /// The fields that appoint a teacher to a group.
     struct Appointing: Inputs {
         let teacher = Input.identifier("teacher", .tr("Teacher"))
-        /// Asked where the group has none.
+        /// The subject to teach; asked only if the group has no subject of its own.
         let subject = GroupInputs.subject
         let from = GroupInputs.from
     }
 
-    /// Adds pupils.
+    /// The fields that add pupils to a group.
     struct Joining: Inputs {
         let pupils = Input.identifier("pupil").many
         let from = GroupInputs.from
@@ -83,10 +83,10 @@ enum GroupInputs {
     static let title = Input.line("title", .tr("What it is called"), maximumLength: 80)
     /// The class whose pupils a group's page offers.
     static let offeredClass = Input.identifier("class")
-    /// What a teacher who is taken out has taught.
+    /// The subject from which a teacher is dismissed.
     static let taughtSubject = Input.storedName("subject")
 
     private static let subject = Input.line("subject", .tr("Subject"), maximumLength: 80)
-    /// Within a year, so that a slip of the finger does not move a class to another century.
+    /// The day from which a change applies. It is limited to about a year from today, to catch a mistyped year.
     private static let from = Input.day("from", .tr("From which day")).within(days: -400...400)
 }

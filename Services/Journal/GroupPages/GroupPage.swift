@@ -9,7 +9,7 @@ import Web
 struct GroupPage: Page {
     struct Person: Encodable, Sendable, Equatable {
         let name: String
-        /// A class, a subject, since when.
+        /// The line under the name: a pupil's class or a teacher's subject, and the dates of membership.
         let detail: String
         /// The page where a teacher writes about a pupil; none where the reader may not.
         let remarks: String?
@@ -34,9 +34,9 @@ struct GroupPage: Page {
     let hasPupils: Bool
     let past: [Person]
     let hasPast: Bool
-    /// Where its lessons are written down, for a club.
+    /// The address of a club's gradebook; nil for other groups, and for a user who may not write in it.
     let journal: String?
-    /// Where its pupils are placed, for a part of a class.
+    /// The address of the page that assigns pupils to subgroups; only for a subgroup that the user manages.
     let places: String?
     let address: String
     let mayManage: Bool
@@ -45,9 +45,9 @@ struct GroupPage: Page {
     let hasNaming: Bool
     /// Where a teacher who is not on the list is entered; nil when the reader may not do that.
     let newTeacher: String?
-    /// Nil for a class and its parts, whose hours are in the timetable.
+    /// The group's weekly hours; nil for a class and its subgroups, whose hours are in the timetable.
     let weekly: GroupHours?
-    /// From which class pupils are added; none where nobody is added by hand.
+    /// Links that choose the class to add pupils from; nil if the user cannot add pupils to this group by hand.
     let homes: LinkRow?
     /// The class that was chosen.
     let home: String
@@ -188,7 +188,7 @@ extension GroupPage {
         /// Whether the group belongs to a running programme, and so cannot be closed here.
         let isOfProgramme: Bool
         let mayEnterStaff: Bool
-        /// Nil for a class and its parts.
+        /// The group's weekly hours; nil for a class and its subgroups.
         let hours: [ClubTimetable.Hours]?
         let mayChangeHours: Bool
 

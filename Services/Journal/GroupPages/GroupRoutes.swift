@@ -3,7 +3,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Where groups are looked at and kept.
+/// The routes for viewing and managing groups.
 enum GroupRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = GroupForms(database: database, outbox: outbox)

@@ -10,7 +10,7 @@ struct GroupsPage: Page {
     struct Link: Encodable, Sendable, Equatable {
         let title: String
         let detail: String
-        /// What is wrong there: pupils in no group.
+        /// A warning with the number of a class's pupils who are in no group, or in two, for some subject.
         let trouble: String?
         let address: String
     }
@@ -28,12 +28,12 @@ struct GroupsPage: Page {
         let isTicked: Bool
     }
 
-    /// A new merged class, club or course of a school.
+    /// The form that creates a merged class, club or course in a school.
     struct Founding: Encodable, Sendable, Equatable {
         let address: String
-        /// Where the school writes what it teaches beyond the curriculum.
+        /// The address of the school's extracurricular programmes.
         let programmes: String
-        /// Where groups are loaded from a file.
+        /// The address of the page that imports groups from a file.
         let lists: String
         /// The form's token: sending the form twice creates one group.
         let formID: String
@@ -53,7 +53,7 @@ struct GroupsPage: Page {
     let isEmpty: Bool
     let foundings: [Founding]
     let hasFoundings: Bool
-    /// Where groups and teachers are proposed, in the autumn of a change of year.
+    /// The addresses of the pages that propose groups and teachers, for schools that have just begun a new year.
     let newYears: [String]
 }
 
@@ -142,7 +142,7 @@ extension GroupsPage {
 }
 
 extension GroupKind {
-    /// What a page calls it.
+    /// The kind's English title, which pages translate.
     var english: String {
         switch self {
         case .wholeClass: "Class"

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// How the pupils of a class are dealt to its groups at first.
+/// How the pupils are initially distributed among the groups when a class is divided.
 enum FirstDeal: String, Sendable, CaseIterable {
     /// In equal parts, by surname.
     case bySurname

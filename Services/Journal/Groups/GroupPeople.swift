@@ -7,9 +7,9 @@ enum GroupPeople {
     struct Learner: Sendable, Equatable {
         let groupID: UUID
         let personID: UUID
-        /// The first day; nil when he was always there.
+        /// The pupil's first day in the group; nil if he was there from its start.
         let from: Day?
-        /// The last day; nil while he stays.
+        /// The pupil's last day in the group; nil while he is still a member.
         let until: Day?
 
         func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }

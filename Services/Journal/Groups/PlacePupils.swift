@@ -14,7 +14,7 @@ struct PlacePupils {
     let from: Day
 
     enum Refused: Error, Equatable {
-        /// Somebody is to teach who is no teacher of the class's school, or no longer.
+        /// A chosen teacher is not, or is no longer, on the teaching staff of the class's school.
         case noTeacherHere
     }
 

@@ -5,11 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// Everybody who ever learned in a class or a part of it, with his days there. Lessons, registers and reports list pupils by it.
+/// Everybody who ever learned in a class or a part of it, with his days there.
+/// Lessons, registers and reports list pupils by it.
 struct Roll: Sendable {
     private typealias Stay = GroupPeople.Learner
 
-    /// By pupil, oldest first.
+    /// Each pupil's periods of membership, oldest first.
     private let stays: [UUID: [Stay]]
 
     /// The roll of a whole class.
@@ -24,11 +25,11 @@ struct Roll: Sendable {
             members: group.kind.takesWholeClasses ? nil : try Self.memberships([group.id], today: today, in: transaction))
     }
 
-    /// The same from what is read already.
+    /// The roll of a group, built from data that is already read.
     ///
     /// - Parameters:
     ///   - inClasses: the stays in the group's classes.
-    ///   - members: its ``memberships(_:today:in:)``; nil where it takes its classes whole.
+    ///   - members: the group's ``memberships(_:today:in:)``; nil if it consists of whole classes.
     init(_ inClasses: [ClassStay], members: [GroupPeople.Learner]?) {
         guard let members else {
             self.init(inClasses.map { Stay(groupID: $0.classID, personID: $0.personID, from: $0.from, until: $0.until) })
@@ -57,7 +58,8 @@ struct Roll: Sendable {
         }
     }
 
-    /// Schools place pupils after lessons have begun, so a pupil's first group for a subject also has his lessons before that day.
+    /// Returns the groups' memberships, without a start date for a pupil's first group in a subject.
+    /// Schools place pupils after lessons have begun, so that group also has his earlier lessons.
     static func memberships(_ groups: [UUID], today: Day, in transaction: borrowing Transaction) throws -> [GroupPeople.Learner] {
         guard !groups.isEmpty else { return [] }
         return try transaction.records(
@@ -71,7 +73,7 @@ struct Roll: Sendable {
             """, as: Stay.self)
     }
 
-    /// Who was there on at least one of some days.
+    /// Returns the pupils who were members on at least one day from `first` to `last`.
     func pupils(from first: Day, to last: Day) -> Set<UUID> {
         Set(stays.filter { $0.value.contains { ($0.from ?? last) <= last && first <= ($0.until ?? first) } }.keys)
     }
@@ -79,16 +81,18 @@ struct Roll: Sendable {
     /// A pupil's last day; nil while he stays, and for somebody who is not on the roll.
     func lastDay(of pupil: UUID) -> Day? { stays[pupil]?.last?.until }
 
-    /// Whether a pupil had left for good before a day, or never was here. What he did from then on is not shown to those who teach here.
+    /// Whether a pupil had left for good before a day, or never was here.
+    /// What he did from then on is not shown to those who teach here.
     func hasGone(_ pupil: UUID, by day: Day) -> Bool { lastDay(of: pupil).map { $0 < day } ?? (stays[pupil] == nil) }
 
-    /// `выбыл 26.12`; nil for a pupil who is still there.
+    /// Returns a note on a pupil's leaving, such as `выбыл 26.12`; nil for a pupil who is still there.
     func departure(of pupil: ChildRecord, _ visit: Visit) -> String? {
         guard stays[pupil.id] != nil else { return visit.tr("does not learn here") }
         return lastDay(of: pupil.id).flatMap { words(about: pupil, from: $0 + 1, to: min($0 + 1, visit.today), visit) }
     }
 
-    /// `прибыл 12.11, выбыл 26.12`: how a pupil came and went after the first of some days, up to the last; nil where he did neither.
+    /// Returns a pupil's arrivals and departures between two days, as in `прибыл 12.11, выбыл 26.12`; nil for none.
+    /// An arrival on `first` itself is left out.
     func words(about pupil: ChildRecord, from first: Day, to last: Day, _ visit: Visit) -> String? {
         let isGirl = pupil.gender == .female
         var words: [String] = []

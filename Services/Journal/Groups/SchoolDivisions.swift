@@ -4,8 +4,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who is in which group of a school on a day, and where something is wrong: a pupil of a divided class is in exactly one of the groups
-/// for a subject (LS-3).
+/// Who is in which group of a school on a day, and where something is wrong: a pupil of a divided class is in exactly
+/// one of the groups for a subject (LS-3).
 struct SchoolDivisions: Sendable {
     /// One subject for which a class is divided.
     struct Division: Sendable, Equatable {
@@ -17,7 +17,7 @@ struct SchoolDivisions: Sendable {
 
     /// How many learn in each group.
     private(set) var sizes: [UUID: Int] = [:]
-    /// By class, in the order of the subjects.
+    /// The divisions of each class, sorted by subject.
     private(set) var divisions: [UUID: [Division]] = [:]
 
     /// - Parameter only: one class; nil for all of them.

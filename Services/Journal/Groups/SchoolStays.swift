@@ -3,10 +3,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Everybody who ever learned in some classes of a school, with all his stays: also those before and after, in any class or school.
+/// Everybody who ever learned in some classes of a school, with all his stays: also those before and after, in any
+/// class or school.
 struct SchoolStays: Sendable {
     let school: UUID
-    /// By pupil, oldest first.
+    /// Each pupil's stays in classes, oldest first.
     let byPupil: [UUID: [ClassStay]]
     private let byClass: [UUID: [ClassStay]]
 

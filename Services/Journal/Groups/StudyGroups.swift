@@ -6,7 +6,7 @@ import Postgres
 
 /// Creates, renames and closes groups.
 enum StudyGroups {
-    /// The roles that may be named as a group's teacher: the one that reaches its own groups, and those that reach all of them.
+    /// The roles that may be appointed as a group's teacher: subject teacher, and those with rights to all groups.
     static let teacherRoles: Set<Role> = [.subjectTeacher, .deputyHead, .director]
 
     /// Locks a school's groups until the transaction ends.

@@ -5,8 +5,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Updates groups when Identity changes a class or moves a pupil. It runs in the transaction that applies the event, so that
-/// no teacher keeps rights by outdated groups.
+/// Updates groups when Identity changes a class or moves a pupil.
+/// It runs in the transaction that applies the event, so that no teacher keeps rights by outdated groups.
 enum WhenPlacesChange {
     static func react(to placed: DirectoryParts.Placed, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         var changed: Set<UUID> = []
@@ -20,7 +20,7 @@ enum WhenPlacesChange {
         try GroupStates.tell(in: transaction, outbox: outbox)
     }
 
-    /// A group ends with the last of its classes.
+    /// Ends the groups whose classes have all ended, and returns their IDs.
     private static func endWithout(classes: [UUID], in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows(
             """

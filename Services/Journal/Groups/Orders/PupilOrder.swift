@@ -10,15 +10,15 @@ struct PupilOrder: Sendable, Equatable {
     let schoolID: UUID
     let personID: UUID
     let kind: OrderKind
-    /// His first day in the new class, or away.
+    /// The pupil's first day in the new class, or his first day away from the school.
     let effectiveOn: Day
-    /// Nil while the line waits for its order's number.
+    /// The order's number and date; nil until the order has a number.
     let paper: SignedPaper?
     let fromClassID: UUID?
     let toClassID: UUID?
     let reason: LeavingReason?
     let elsewhere: String?
-    /// The school year that it concludes.
+    /// The school year that the order concludes, as a promotion does.
     let year: Int?
     let council: SignedPaper?
     let isConditional: Bool
@@ -26,18 +26,18 @@ struct PupilOrder: Sendable, Equatable {
 
     var leavesSchool: Bool { kind == .leaving || kind == .graduation }
 
-    /// He has completed a level of education, and goes.
+    /// Whether the pupil leaves because he has completed a level of education.
     var finishesSchool: Bool { kind == .graduation || (kind == .leaving && reason == .finished) }
 
-    /// Whether it brings him into a class, or takes him out of it.
+    /// Whether the order brings the pupil into a class (`isArrival`) or takes him out of it (otherwise).
     func moves(into isArrival: Bool, _ schoolClass: UUID) -> Bool {
         if isArrival { return !leavesSchool && fromClassID != schoolClass && toClassID ?? schoolClass == schoolClass }
         return kind != .enrolment && fromClassID ?? schoolClass == schoolClass && (leavesSchool || toClassID != schoolClass)
     }
 
-    /// «Переведён в 8 класс, протокол № 7 от 27.05.2027» (AR-5).
+    /// Returns the year-end decision in words: «Переведён в 8 класс, протокол № 7 от 27.05.2027» (AR-5).
     ///
-    /// - Parameter grade: of the year that it concludes.
+    /// - Parameter grade: the pupil's grade in the year that the order concludes.
     func decision(about pupil: ChildRecord?, grade: Int, _ visit: Visit) -> String {
         let isGirl = pupil?.gender == .female
         let next = grade == 1 ? visit.tr("to the second grade") : visit.tr("to grade %@", grade + 1)
@@ -57,19 +57,19 @@ struct PupilOrder: Sendable, Equatable {
 }
 
 extension SignedPaper {
-    /// `114-у от 31.05.2027`.
+    /// Returns the document's number and date: `114-у от 31.05.2027`.
     func words(_ visit: Visit) -> String { "\(number) \(visit.tr("dated")) \(day.withYear)" }
 
-    /// `приказ № 114-у от 31.05.2027`.
+    /// Returns the document cited as an order: `приказ № 114-у от 31.05.2027`.
     func asOrder(_ visit: Visit) -> String { "\(visit.tr("order No."))\u{A0}\(words(visit))" }
 }
 
 /// The lines that one school's orders have about some pupils, without the cancelled ones.
 struct PupilOrders: Sendable {
-    /// A school may correct the day of a move and leave its order as it is: by so many days the two may differ.
+    /// By how many days a transfer's date may differ from its order's: a school may correct one and not the other.
     private static let leeway = 31
 
-    /// Oldest first.
+    /// The order lines of each pupil, oldest first.
     private let byPupil: [UUID: [PupilOrder]]
 
     init(_ lines: [PupilOrder]) { byPupil = Dictionary(grouping: lines, by: \.personID) }
@@ -78,7 +78,7 @@ struct PupilOrders: Sendable {
         self.init(pupils.isEmpty ? [] : try Self.lines(of: pupils, in: tx).filter { $0.schoolID == school })
     }
 
-    /// Of all schools, oldest first.
+    /// Returns the pupils' order lines from all schools, oldest first.
     static func lines(of pupils: [UUID], in tx: borrowing Transaction) throws -> [PupilOrder] {
         try tx.records(
             """
@@ -111,7 +111,7 @@ struct PupilOrders: Sendable {
             .min { distance($0) < distance($1) }
     }
 
-    /// What was last decided about a pupil's year.
+    /// Returns the latest order line that concludes a pupil's year: promotion, repetition or graduation.
     func concluding(_ year: Int, of pupil: UUID) -> PupilOrder? {
         all(of: pupil).last { $0.year == year && ($0.kind == .promotion || $0.kind == .repeating || $0.finishesSchool) }
     }

@@ -5,7 +5,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps the lines of Identity's orders. A line may come before its pupil or class, and in any order of its versions.
+/// Stores the order lines that Identity publishes.
+/// A line may arrive before its pupil or class, and its versions in any order.
 enum WhenOrderChanges {
     static let hearing = Hearing(
         queue: "journal.orders",
@@ -44,7 +45,7 @@ enum WhenOrderChanges {
             """)
     }
 
-    /// Identity has named all its lines again, and has lost those that it left out.
+    /// Ends the stored lines that Identity left out when it republished all of them in `run`: it no longer has them.
     static func endUnnamed(in run: UUID, _ tx: borrowing Transaction) throws {
         guard let begun = run.moment else { return }
         try tx.execute(
@@ -55,7 +56,7 @@ enum WhenOrderChanges {
             """)
     }
 
-    /// So that a line which is still on its way tells nothing of an erased pupil.
+    /// Records that a pupil was erased, so that an order line still in transit is stored without his personal details.
     static func noteErased(_ person: UUID, in tx: borrowing Transaction) throws {
         guard try Directory.child(person, in: tx) != nil else { return }
         try tx.execute("insert into erased_pupil (person_id) values (\(person)) on conflict do nothing")
