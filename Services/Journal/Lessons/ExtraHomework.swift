@@ -9,14 +9,14 @@ import Web
 /// Homework beside that of the lesson itself: with files, or for some pupils alone.
 struct ExtraHomework: Sendable, Equatable {
     let id: UUID
-    /// In whose journal the lesson stands, and who learned, where it was not the whole class.
+    /// The class whose gradebook holds the lesson; `groupID` is set if only a group had the lesson.
     let classID: UUID
     let groupID: UUID?
     let day: Day
     let number: Int
     let subject: String
     let text: String
-    /// The day for which it is; nil for the next lesson.
+    /// The due day; nil means the next lesson.
     let due: Day?
     let isForAll: Bool
     let by: String
@@ -42,12 +42,12 @@ struct ExtraHomework: Sendable, Equatable {
         }
     }
 
-    /// What was set in a lesson, for whomever.
+    /// Returns all extra tasks that were set in a lesson, individual ones included.
     static func of(_ lesson: LessonKey, in transaction: borrowing Transaction) throws -> [ExtraHomework] {
         try found("lesson_id = \(lesson.lessonID)", in: transaction)
     }
 
-    /// The condition on `homework_task` that a pupil of a class may have to do it on some days.
+    /// Returns an SQL condition on `homework_task` for the tasks that a pupil may have due between two days.
     static func mayBeDue(for pupil: UUID, in schoolClass: UUID, from: Day, to: Day) -> SQL {
         """
         day between \(from - farthest) and \(to) and \(WrittenLesson.isOf(schoolClass))
@@ -55,7 +55,7 @@ struct ExtraHomework: Sendable, Equatable {
         """
     }
 
-    /// For whom tasks are that are not for all.
+    /// Returns the pupils of each individual task, by task ID; tasks for everybody are left out.
     static func pupils(of tasks: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Set<UUID>] {
         try transaction.records(
             "select task_id, person_id from homework_task_pupil where task_id = any(\(tasks))"
@@ -63,9 +63,9 @@ struct ExtraHomework: Sendable, Equatable {
         .reduce(into: [:]) { $0[$1.task, default: []].insert($1.pupil) }
     }
 
-    /// The events of the tasks that match a condition and have a known due day.
+    /// Returns the events of the tasks that match a condition and have a known due day.
     ///
-    /// - Parameter ended: whether they are taken back, after which nothing more is said of them.
+    /// - Parameter ended: whether the tasks are withdrawn, which makes these their last events.
     static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
         try transaction.records(
             """
@@ -83,7 +83,7 @@ struct ExtraHomework: Sendable, Equatable {
         }
     }
 
-    /// A file for the family of a pupil who has to do the task; for anybody else there is none.
+    /// Downloads a task's file for a pupil's family; throws `notFound` unless the task is set for that pupil.
     static func download(_ file: UUID, of task: UUID, for child: UUID, in transaction: borrowing Transaction) throws -> Answer {
         guard let task = try found("id = \(task)", in: transaction).first, try task.isFor(child, in: transaction) else {
             throw Problem.notFound

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What classes had on their days: the lessons that are written down, and between them what the timetable says.
+/// The lessons that classes actually had: the recorded ones, with the gaps filled from the timetable.
 ///
 /// A timetable changes within a year and lessons stay as they were held.
 struct HeldLessons: Sendable {
@@ -30,16 +30,16 @@ struct HeldLessons: Sendable {
         written[schoolClass]?[day]?.contains { $0.number == number } ?? false
     }
 
-    /// Who taught a lesson; of one that the timetable no longer has, who teaches its subject to the class now.
+    /// Returns a lesson's teachers; if the timetable no longer has the lesson, the class's teachers of its subject.
     func teachers(of slot: SchoolTimetable.Slot, to schoolClass: UUID) -> [UUID] {
         slot.teachers.isEmpty ? timetable.teachers(of: slot.subject, to: schoolClass) : slot.teachers
     }
 }
 
 extension SchoolTimetable {
-    /// What a class had on a day: the timetable's lessons, and in their places those that were written down otherwise.
+    /// Returns a class's lessons on a day: the timetable's, replaced by the recorded ones where those differ.
     ///
-    /// - Parameter all: also what is cancelled or held at another hour.
+    /// - Parameter all: whether to include lessons that are cancelled or moved to another hour.
     func slots(of schoolClass: UUID, on day: Day, written: [WrittenLesson], all: Bool = false) -> [Slot] {
         let plan = plan(of: schoolClass, on: day)
         let slots = plan.filter { all || $0.isHeld }

@@ -6,27 +6,27 @@ import Kernel
 import Postgres
 import Web
 
-/// Whose lessons are written down on a page: those of a class, of a part of it, or of several classes together.
+/// The pupils whose lessons a gradebook page records: a class, a subgroup, or several classes together.
 struct Learners: Sendable {
     let school: UUID
-    /// Of a whole class its own identifier.
+    /// The group's ID; for a whole class, the class's ID.
     let id: UUID
     /// The class in whose journal the lessons stand.
     let home: ClassRecord
     var classID: UUID { home.id }
-    /// Nil for a whole class.
+    /// The ID of the subgroup or merged group; nil for a whole class.
     let part: UUID?
-    /// `7 «Б»`; `7 «Б», 1 группа`; `10А + 10Б`.
+    /// The display name: `7 «Б»`; `7 «Б», 1 группа`; `10А + 10Б`.
     let title: String
     /// Who ever learned there, and when.
     let roll: Roll
     /// Whom the page lists, by surname: today's pupils, unless ``listing(_:in:)`` has named others.
     private(set) var pupils: [ChildRecord]
-    /// The one lesson that a substitute writes; nil for whoever teaches them.
+    /// The substitution, when the user may write only that one lesson; nil for a regular teacher.
     let only: LessonChange?
     private let may: MayWrite
 
-    /// Those whom the path names by `{class}` or `{group}`, or by a `{lesson}` that the reader has taken over.
+    /// Reads the class or group that the path names by `{class}` or `{group}`, or by a substitute's `{lesson}`.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         only = try (try? visit.uuid("lesson")).flatMap { try LessonChange.find(held: $0, in: transaction) }
         let id = try only?.group ?? (try? visit.uuid("class")) ?? visit.uuid("group")
@@ -58,14 +58,15 @@ struct Learners: Sendable {
         return other
     }
 
-    /// The same with the pupils of one lesson: those of its day, and whoever has an entry in it, as somebody who left that afternoon has.
+    /// Returns a copy that lists one lesson's pupils: the members on its day, and anybody with an entry in it.
+    /// A pupil who left that afternoon has such an entry.
     func at(_ lesson: LessonKey, in transaction: borrowing Transaction) throws -> Learners {
         let written = try LessonCells.of(lesson.lessonID, in: transaction).keys
         return try listing(roll.pupils(from: lesson.day, to: lesson.day).union(written), in: transaction)
     }
 
-    /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back. A new entry here would count
-    /// in that school's results.
+    /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back.
+    /// A new entry here would count in that school's results.
     func learnsElsewhere(_ pupil: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
         guard roll.hasGone(pupil, by: day) else { return false }
         return try Directory.stays(ofPupils: [pupil], in: transaction).contains {
@@ -79,7 +80,7 @@ struct Learners: Sendable {
 
     static func title(_ name: ClassName?, part: String?) -> String { [name?.text, part].compactMap(\.self).joined(separator: ", ") }
 
-    /// Whether it is a lesson of theirs that the reader writes.
+    /// Whether the lesson belongs to this class or group and the user may write in it.
     func allow(_ slot: SchoolTimetable.Slot) -> Bool {
         guard slot.part?.id == part else { return false }
         return only.map { $0.lesson == slot.change?.lesson } ?? may.allows(slot)

@@ -3,16 +3,16 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A mark as it is written.
+/// A mark as stored in the database.
 struct GivenMark: Sendable {
     let id: UUID
     let version: Int64
     let person: UUID
     /// For which of the lesson's works it was given.
     let place: Int
-    /// From 2 on he has tried again.
+    /// The number of the attempt; 2 and above are retakes.
     let attempt: Int
-    /// As it was typed, with its sign.
+    /// The mark as it was typed, with its plus or minus.
     let value: String
     let comment: String?
     let previous: String?
@@ -20,8 +20,8 @@ struct GivenMark: Sendable {
     let at: Date
     let ended: Bool
 
-    /// Runs `change`, a statement without its `returning` clause, and returns the marks that it wrote. Corrections and the values that they
-    /// replace go into the history with their authors (BY-14).
+    /// Runs `change`, a statement without its `returning` clause, and returns the marks that it wrote.
+    /// Corrections and the values that they replace go into the history with their authors (BY-14).
     ///
     /// - Parameter reason: why they were corrected.
     static func rows(_ change: SQL, reason: String? = nil, in transaction: borrowing Transaction) throws -> [GivenMark] {
@@ -61,7 +61,7 @@ struct GivenMark: Sendable {
     }
 }
 
-/// Whether somebody was there, as it is written.
+/// A pupil's attendance in a lesson, as stored in the database.
 struct NotedAttendance: Sendable {
     let id: UUID
     let version: Int64
@@ -90,7 +90,7 @@ struct LessonFacts: Sendable {
     let id: UUID
     let subject: String
     let topic: String?
-    /// By place; an absence needs none.
+    /// The lesson's graded works, by position; attendance events do not need them.
     var works: [Int: LessonWork] = [:]
 
     func changed(_ mark: GivenMark) -> MarkChanged {

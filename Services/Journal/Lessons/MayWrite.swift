@@ -4,8 +4,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who writes in a class's gradebook: `.enterLessons`, asked with the subject. A subject teacher writes what he teaches there, a class
-/// teacher everything of his class, heads everything.
+/// Who writes in a class's gradebook: `.enterLessons`, asked with the subject.
+/// A subject teacher writes what he teaches there, a class teacher everything of his class, heads everything.
 struct MayWrite: Sendable {
     private let powers: GroupPowers
     private let schoolClass: UUID
@@ -19,7 +19,7 @@ struct MayWrite: Sendable {
         self.init(try Directory.groupPowers(of: viewer, on: day, in: transaction), schoolClass)
     }
 
-    /// Whether he also opens what was written about the pupils that the class had in earlier years.
+    /// Whether the user is a head of the school, who may also open the class's gradebooks of earlier years.
     var isHead: Bool { powers.may(.closePeriods, schoolClass) }
 
     func allows(subject: String) -> Bool { powers.may(.enterLessons, schoolClass, teaching: subject) }

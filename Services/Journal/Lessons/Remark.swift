@@ -17,10 +17,11 @@ struct Remark: Sendable, Equatable {
     let version: Int64
     let at: Date
 
-    /// The longest, in characters.
+    /// The maximum length of the text, in characters.
     static let longest = 1000
 
-    /// Pupils' remarks and comments within days. The caller says whether the reader may see remarks; nobody else decides.
+    /// Returns the comments about some pupils between two days, and their remarks too if `withRemarks` is set.
+    /// No rights are checked here: the caller decides whether the user may see remarks.
     static func of(
         _ people: [UUID], from: Day, to: Day, withRemarks: Bool, in transaction: borrowing Transaction
     ) throws -> [Remark] {
@@ -32,7 +33,7 @@ struct Remark: Sendable, Equatable {
             in: transaction)
     }
 
-    /// One of them, as long as it stands: for its author alone.
+    /// Returns a remark or comment by this author, locked for update; nil if it is withdrawn or somebody else's.
     static func own(
         _ id: UUID, about person: UUID, by author: UUID, in transaction: borrowing Transaction
     ) throws -> Remark? {
@@ -41,7 +42,7 @@ struct Remark: Sendable, Equatable {
             ?? read(isForParentsOnly: false, where: condition, in: transaction).first
     }
 
-    /// Remarks and comments lie in tables of their own, so that no forgotten condition shows the one for the other.
+    /// Returns the table's name. Remarks and comments are stored apart, so that a forgotten filter cannot mix them up.
     fileprivate static func table(isForParentsOnly: Bool) -> String { isForParentsOnly ? "remark" : "comment" }
 
     fileprivate static func read(
@@ -66,7 +67,7 @@ struct Remark: Sendable, Equatable {
         }
     }
 
-    /// Its author writes it anew, for the same readers, or takes it back (`text` is nil).
+    /// Replaces the text, or withdraws the remark if `text` is nil, and publishes the change. The audience stays.
     func change(to text: String?, in transaction: borrowing Transaction, outbox: Outbox) throws {
         guard text != self.text else { return }
         let version = try transaction.first(
@@ -110,9 +111,9 @@ struct WriteRemark {
 
     enum Outcome: Sendable, Equatable {
         case written
-        /// It stands there already.
+        /// The same text is already stored; nothing was added.
         case repeated
-        /// The form was sent before with these other words: he says whether they are corrected, or something is added.
+        /// The same form has already created this remark with other text; the teacher chooses to correct it or add one.
         case differs(Remark)
     }
 

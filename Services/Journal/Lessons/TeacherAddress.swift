@@ -2,7 +2,8 @@ import Foundation
 import Kernel
 import Web
 
-/// The addresses of a teacher's pages that exist both for a class and for a group of it. A nil group means the whole class.
+/// The addresses of a teacher's pages that exist both for a class and for a group of it.
+/// A nil group means the whole class.
 enum TeacherAddress {
     typealias Query = KeyValuePairs<String, (any AddressValue)?>
 
@@ -15,7 +16,7 @@ enum TeacherAddress {
         return Routes.address("/journal/groups/{group}/gradebook", group, query: query)
     }
 
-    /// One lesson for a telephone.
+    /// The address of a lesson's keypad, its page for a phone.
     static func keypad(_ schoolClass: UUID, _ day: Day, _ number: Int, group: UUID?, query: Query = [:], fragment: String? = nil) -> String
     {
         guard let group else {
@@ -25,25 +26,25 @@ enum TeacherAddress {
         return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/keypad", group, day, number, query: query, fragment: fragment)
     }
 
-    /// All lessons of a period in one table.
+    /// The address of the register: all lessons of a period in one table.
     static func register(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
         guard let group else { return Routes.address("/journal/classes/{class}/register", schoolClass, query: query) }
         return Routes.address("/journal/groups/{group}/register", group, query: query)
     }
 
-    /// The same as a PDF.
+    /// The address of the register as a PDF.
     static func printedRegister(_ schoolClass: UUID, group: UUID?, query: Query) -> String {
         guard let group else { return Routes.address("/journal/classes/{class}/register.pdf", schoolClass, query: query) }
         return Routes.address("/journal/groups/{group}/register.pdf", group, query: query)
     }
 
-    /// Where control works are planned.
+    /// The address of the page that plans control works.
     static func controlWorks(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
         guard let group else { return Routes.address("/journal/classes/{class}/control-works", schoolClass, query: query) }
         return Routes.address("/journal/groups/{group}/control-works", group, query: query)
     }
 
-    /// Where the marks of a period are set.
+    /// The address of the page that sets a period's final marks.
     static func results(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
         guard let group else { return Routes.address("/journal/classes/{class}/results", schoolClass, query: query) }
         return Routes.address("/journal/groups/{group}/results", group, query: query)

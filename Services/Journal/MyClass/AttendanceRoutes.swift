@@ -4,7 +4,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What a class teacher sees and decides of who is there.
+/// The routes of a class teacher's pages and forms about attendance.
 enum AttendanceRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = ClassForms(database: database, outbox: outbox)

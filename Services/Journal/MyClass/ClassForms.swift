@@ -6,9 +6,9 @@ import Messaging
 import Postgres
 import Web
 
-/// What a class teacher decides about absences. Every form is idempotent.
+/// Handles the forms by which a class teacher confirms notes and explains absences. Every form is idempotent.
 struct ClassForms {
-    /// Why somebody was away.
+    /// The fields of the form that gives a reason for a pupil's absence.
     struct Fields: Inputs {
         let pupil = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil."))
         let reason = Input.choice("reason", of: AbsenceReason.allCases)
@@ -21,7 +21,7 @@ struct ClassForms {
     let database: Database
     let outbox: Outbox
 
-    /// What a page says after a form.
+    /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
         case confirmed, reason, nothing, settled
 
@@ -37,7 +37,7 @@ struct ClassForms {
         }
     }
 
-    /// One note, or all that wait where none is named.
+    /// Confirms the absence note that the path names or, with `isAll`, all pending notes of the class.
     func confirm(_ visit: Visit, isAll: Bool) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let id: UUID? = isAll ? nil : try visit.uuid("note")
@@ -56,7 +56,8 @@ struct ClassForms {
         return Self.back(schoolClass, .confirmed)
     }
 
-    /// AB-1: why somebody was away, for a range of days; of coming days it is a note, so that everybody who needs it hears of it.
+    /// Sets the reason for a pupil's absences within a range of days (AB-1). For a valid reason that reaches today or
+    /// later it also creates a confirmed note, whose event informs the other services.
     func giveReason(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let (pupil, reason, days) = try await visit.formReader().read(Self.inputs.pupil, Self.inputs.reason, Self.inputs.days)

@@ -22,17 +22,18 @@ struct ClassTodayPage: Page {
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
         let detail: String
-        /// The address of his notes of absence, or of his results in the list of risks; empty for a reader who may open neither.
+        /// The address of the pupil's absence notes, or of his results in the list of pupils at risk.
+        /// Empty for a user who may open neither.
         let address: String
     }
 
-    /// What does not fit together in a pupil's day, with the button that sets it right (BY-08).
+    /// A discrepancy between gate, register and notes in a pupil's day, with the button that resolves it (BY-08).
     struct Trouble: Encodable, Sendable, Equatable {
         let name: String
         let words: String
         let address: String
         let button: String
-        /// Where another reason is given.
+        /// The address of the form for giving another reason; only for an unexplained absence.
         let other: String?
     }
 
@@ -50,23 +51,23 @@ struct ClassTodayPage: Page {
     let section = "class"
     let day: String
     let done: String?
-    /// How many of how many are here; nil while nobody can tell.
+    /// The number of pupils present; nil while nothing is known about that.
     let here: String?
     let all: String
-    /// How many are absent, as the list of classes says it too; nil for none.
+    /// A sentence with the number of absent pupils, the same as in the list of classes; nil for none.
     let absent: String?
     let notes: [Note]
     let hasNotes: Bool
-    /// Where all of them are confirmed at once.
+    /// The address that confirms all pending notes at once; nil unless there are several and the user may confirm.
     let confirmation: String?
     let troubles: [Trouble]
     let hasTroubles: Bool
     let maySettle: Bool
     let parts: [Part]
     let isFree: Bool
-    /// Where the canteen says who eats; nil for whoever has nothing to do with it.
+    /// The address of Canteen's page of the class's meals today; nil for a user who does not order them.
     let meals: String?
-    /// Whose marks endanger the period.
+    /// The pupils who are at risk of failing the period.
     let risks: Part?
     let reason: ReasonFields?
     let links: LinkRow
@@ -144,7 +145,7 @@ extension ClassTodayPage {
             achieved == 0 || sight != .everything ? nil : visit.trn(achieved, "%d achievement to confirm", "%d achievements to confirm")
     }
 
-    /// Whether the school's meals are kept here, and the reader speaks for the class in them.
+    /// Whether the school uses the canteen module and the user may order the class's meals.
     private static func hasMeals(_ record: ClassRecord, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
         guard let modules = try Directory.school(record.schoolID, in: tx)?.modules, modules.isEmpty || modules.contains("canteen") else {
             return false
@@ -185,7 +186,7 @@ extension ClassTodayPage {
                 ? Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": child.id], fragment: "reason") : nil)
     }
 
-    /// What is known of him beside where he is.
+    /// Returns the detail beside a pupil's name: the time of entry or exit, the missed lessons, or the reason.
     private static func detail(_ day: PupilDay, _ place: PupilDay.Place, at time: TimeOfDay, _ visit: Visit) -> String {
         switch place {
         case .here(let since): return since.map { visit.tr("since %@", $0.text) } ?? ""

@@ -16,7 +16,7 @@ struct MissedPage: Page {
         let withoutReason: String
         let open: String
         let late: String
-        /// The address of the form that gives his unexplained absences a reason.
+        /// The address of the form that gives a reason for the pupil's unexplained absences.
         let reason: String?
         /// `выбыл 26.12`, for somebody who has left; his absences count until then.
         var gone: String?

@@ -5,7 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The classes whose day somebody watches: a class teacher's own, all of them for the heads, the social pedagogue and the psychologist.
+/// The list of classes whose attendance a user follows.
+/// A class teacher sees his own; the heads, the social pedagogue and the psychologist see all.
 struct MyClassPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -24,7 +25,7 @@ struct MyClassPage: Page {
 }
 
 extension MyClassPage {
-    /// Whoever has one class goes there at once.
+    /// Responds with the list of classes, or redirects to the class's page if the user has only one.
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let (classes, days) = try await database.read { tx in
             var classes: [ClassRecord] = []

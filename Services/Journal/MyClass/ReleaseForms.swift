@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The class teacher releases pupils from a subject, and ends it where somebody takes part again earlier.
+/// Handles the forms by which a class teacher exempts a pupil from a subject, or ends an exemption early.
 struct ReleaseForms {
     struct Fields: Inputs {
         let pupil = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil."))
@@ -53,7 +53,7 @@ struct ReleaseForms {
         return .seeOther(Routes.address("/journal/classes/{class}/releases", schoolClass, query: ["done": 1]))
     }
 
-    /// From today on he takes part again; what has been stays. Pressed twice it changes nothing more.
+    /// Ends a release as of yesterday, or deletes it if it starts today or later. Idempotent.
     private func end(_ visit: Visit) async throws -> Answer {
         let (schoolClass, id) = (try visit.uuid("class"), try visit.uuid("release"))
         try await database.transaction { tx in

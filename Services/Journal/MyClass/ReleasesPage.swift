@@ -4,13 +4,13 @@ import Kernel
 import Postgres
 import Web
 
-/// Who of a class takes no part in what, and until when.
+/// The page that lists a class's pupils who are exempt from a subject, and until when.
 struct ReleasesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let subject: String
         let days: String
-        /// Nil for whoever reads only.
+        /// The address that ends the release; nil for a user who may only read.
         let ending: String?
     }
 
@@ -72,7 +72,7 @@ struct ReleasesPage: Page {
             : nil
     }
 
-    /// What a class learns this year, as a whole or in groups.
+    /// Returns the subjects that a class or its groups have in the school year of `day`.
     static func subjects(of schoolClass: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [String] {
         guard let record = try Directory.schoolClass(schoolClass, in: transaction) else { return [] }
         let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: transaction)

@@ -15,7 +15,7 @@ struct AbsenceCount: Sendable, Equatable {
     var open = 0
     var late = 0
 
-    /// Missed lessons with a valid reason, illness among them.
+    /// The number of lessons missed for a valid reason, illness included.
     var excused: Int { lessons - withoutReason - open }
 
     /// What the register says of one lesson.
@@ -29,7 +29,8 @@ struct AbsenceCount: Sendable, Equatable {
 
     init() {}
 
-    /// - Parameter held: the numbers of all lessons that a class had on a day. A day is missed only with every one of them (AB-3).
+    /// - Parameter held: the numbers of all lessons that a class had on a day.
+    /// A day is missed only with every one of them (AB-3).
     init(_ entries: [Entry], held: (UUID, Day) -> Set<Int>) {
         late = entries.count { $0.state == .late }
         let missed = entries.filter { $0.state == .absent || $0.state == .excused }
@@ -59,9 +60,9 @@ struct AbsenceCount: Sendable, Equatable {
 }
 
 extension AbsenceCount {
-    /// What several pupils missed at a school between two days, by pupil.
+    /// Returns what each of several pupils missed at a school between two days.
     ///
-    /// - Parameter lastDays: of those whose absences count until an earlier day.
+    /// - Parameter lastDays: for a pupil whose absences count only until a day before `to`, that day.
     static func of(
         _ people: [UUID], school: UUID, from: Day, to: Day, lastDays: [UUID: Day] = [:], in transaction: borrowing Transaction
     ) throws -> [UUID: AbsenceCount] {

@@ -12,7 +12,7 @@ struct AbsenceNote: Sendable, Equatable {
     let personID: UUID
     var term: AbsenceTerm
     var reason: AbsenceNoteReason
-    /// In the parent's own words; they are told to nobody but the school's people who read this child's notes.
+    /// The parent's own text. It is never published; at the school only staff who may read this child's notes see it.
     var words: String?
     var writtenBy: UUID
     var writtenAt: Date
@@ -21,13 +21,14 @@ struct AbsenceNote: Sendable, Equatable {
     var confirmedAt: Date?
     var isWithdrawn = false
     var version: Int64 = 1
-    /// When it was first sent; nil if that was not kept.
+    /// When the note was first sent; nil if that time was not stored.
     var sentAt: Date?
-    /// The days whose meals it cancelled, and those for which it came too late, as Canteen has said. `NoteMeals` shows them.
+    /// The days whose meals the note cancelled, as Canteen published them; `NoteMeals` shows them.
+    /// `mealsCookedOn` has the days for which the note came too late.
     var mealsCancelledOn: [Day] = []
     var mealsCookedOn: [Day] = []
 
-    /// The longest words, in characters.
+    /// The maximum length of ``words``, in characters.
     static let longest = 500
 
     var state: AbsenceNoteState { isWithdrawn ? .withdrawn : confirmedBy == nil ? .sent : .confirmed }
@@ -95,7 +96,7 @@ extension AbsenceNote {
         try standing(of: [child], from: term.from, to: term.until, in: transaction).first { $0.term.takesIn(term) }
     }
 
-    /// One of a child's notes, held until the transaction ends.
+    /// Returns one of a child's notes, locked until the transaction ends.
     static func locked(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> AbsenceNote? {
         try rows("id = \(id) and person_id = \(child) for update", in: transaction).first
     }
@@ -133,10 +134,10 @@ struct SendAbsenceNote {
     let schoolClass: UUID
     let text: AbsenceText
     let by: UUID
-    /// Whether the class teacher writes it himself, who need not agree with himself.
+    /// Whether the note is confirmed at once, because the class teacher writes it himself.
     var isConfirmed = false
 
-    /// - Returns: whether it is new; not when a note of the child has said the same already, be it the other parent's.
+    /// - Returns: whether a note was created; false if one already covers the absence, even the other parent's.
     func run(_ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Bool {
         // One note of a child after the other: both parents may press at once.
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\(child.text), 2))")
@@ -156,7 +157,8 @@ struct SendAbsenceNote {
 }
 
 extension AbsenceNote {
-    /// Corrects the note. A shorter absence stays confirmed; another reason or further lessons wait for the class teacher again.
+    /// Corrects the note.
+    /// A shorter absence stays confirmed; another reason or further lessons wait for the class teacher again.
     func change(
         to text: AbsenceText, by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
@@ -179,7 +181,7 @@ extension AbsenceNote {
         try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)
     }
 
-    /// The class teacher agrees (JR-18): the register has the reason from now on, where a teacher has found the pupil missing already too.
+    /// Confirms the note as the class teacher (JR-18), and gives its reason to the absences already recorded.
     func confirm(by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
         guard !isWithdrawn, confirmedBy == nil else { return }
         var changed = self

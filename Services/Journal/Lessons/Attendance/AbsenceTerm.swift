@@ -6,9 +6,9 @@ struct AbsenceTerm: Sendable, Hashable {
     let from: Day
     /// The last day, included.
     let until: Day
-    /// Of a single day: the first lesson that is missed; nil from the morning.
+    /// The first lesson missed, in an absence of a single day; nil means from the morning.
     let firstLesson: Int?
-    /// Of a single day: the last lesson that is missed; nil to the end.
+    /// The last lesson missed, in an absence of a single day; nil means to the end of the day.
     let lastLesson: Int?
 
     init(from: Day, until: Day, firstLesson: Int? = nil, lastLesson: Int? = nil) {
@@ -37,7 +37,7 @@ struct AbsenceTerm: Sendable, Hashable {
         timetable.slots(of: schoolClass, on: day).filter { takesIn($0.number, on: day) }
     }
 
-    /// The first day of it on which the class has lessons; nil when there is none.
+    /// Returns the first day of the absence on which the class has a lesson to miss; nil if there is none.
     func firstSchoolDay(_ timetable: SchoolTimetable, _ schoolClass: UUID) -> Day? {
         (from...until).first { !missed(timetable, schoolClass, on: $0).isEmpty }
     }

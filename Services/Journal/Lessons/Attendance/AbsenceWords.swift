@@ -3,9 +3,9 @@ import Foundation
 import Kernel
 import Web
 
-/// How notes of absence read.
+/// The localized texts that describe absence notes.
 enum AbsenceWords {
-    /// «сегодня», «завтра, с 3-го урока», «21–23 декабря».
+    /// Returns the time of an absence in words: «сегодня», «завтра, с 3-го урока», «21–23 декабря».
     static func term(_ term: AbsenceTerm, _ visit: Visit) -> String {
         guard term.from == term.until else { return visit.format.days(term.from, term.until) }
         let day =

@@ -8,14 +8,15 @@ import Postgres
 struct ClassToday: Sendable {
     let classID: UUID
     let pupils: [(child: ChildRecord, day: PupilDay)]
-    /// What parents have sent and nobody has confirmed, for this day and later.
+    /// The absence notes for this day and later that are not yet confirmed.
     let waiting: [AbsenceNote]
     let timetable: SchoolTimetable
 
     /// How far notes of coming days are shown, in days.
     private static let ahead = 180
 
-    /// How many pupils are not at school at a time by gate, register and notes, and of how many of them nobody has said why.
+    /// How many pupils are not at school at a time by gate, register and notes, and of how many of them nobody has said
+    /// why.
     func absent(at time: TimeOfDay) -> (all: Int, unexplained: Int) {
         let places = pupils.map { $0.day.place(at: time) }
         let unexplained = places.count { $0 == .missing }
@@ -27,7 +28,7 @@ struct ClassToday: Sendable {
         return try Facts([record.id: timetable], on: day, zone, in: transaction).today(of: record.id, timetable)
     }
 
-    /// Several classes in their order, with as many statements as one.
+    /// Returns the day of each class, in the given order, with no more SQL statements than one class takes.
     static func of(_ records: [ClassRecord], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws -> [ClassToday]
     {
         guard !records.isEmpty else { return [] }
@@ -40,21 +41,21 @@ struct ClassToday: Sendable {
     /// What register, gate and parents say about the pupils of some classes on a day.
     private struct Facts {
         let day: Day
-        /// By class.
+        /// The pupils, by class ID.
         let children: [UUID: [ChildRecord]]
-        /// By class and lesson.
+        /// The recorded lessons, by class ID and lesson ID.
         let written: [UUID: [UUID: WrittenLesson]]
-        /// By lesson and pupil.
+        /// The attendance entries, by lesson ID and pupil ID.
         var attendance: [UUID: [UUID: (state: AttendanceState, reason: AbsenceReason?)]] = [:]
         let notes: [AbsenceNote]
-        /// By pupil.
+        /// The day's entries and exits at the gate, by pupil ID.
         var passages: [UUID: [PupilDay.Passage]] = [:]
         /// The schools whose gate somebody has passed.
         let gatesInUse: Set<UUID>
         let groups: OwnGroups
         let releases: Releases
 
-        /// - Parameter timetables: by class.
+        /// - Parameter timetables: the timetable of each class, by class ID.
         init(_ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws {
             self.day = day
             children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)

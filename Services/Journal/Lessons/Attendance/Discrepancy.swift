@@ -2,12 +2,13 @@ import Events
 import Foundation
 import Kernel
 
-/// What does not fit together in a pupil's day (BY-08); at most one thing at a time, the one that can be set right first.
+/// A contradiction between the gate, the register and the parents' notes in a pupil's day (BY-08).
+/// A pupil has at most one at a time: the one that can be resolved first.
 struct Discrepancy: Sendable, Equatable {
     let kind: DiscrepancyKind
-    /// The lessons that it is about; none when he did not come at all.
+    /// The numbers of the lessons concerned; empty when the pupil did not come at all.
     let lessons: [Int]
-    /// When he came in, or went out.
+    /// When the pupil entered or left the school.
     var passedAt: TimeOfDay?
 }
 
@@ -15,7 +16,9 @@ extension PupilDay {
     /// How long one may be on the way between the gate and a lesson, in minutes.
     private static let onTheWay = 10
 
-    /// | Gate | Register, parents | |
+    /// Returns the pupil's discrepancy at a time of day, or nil.
+    ///
+    /// | Gate | Register, parents | Kind |
     /// |---|---|---|
     /// | inside during a lesson | absent from it | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him | `leftEarly` |

@@ -3,14 +3,15 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The lessons that pupils of one school had to attend on some days: those of their class of that day and of their own groups in it.
+/// The lessons that pupils of one school had to attend on some days: those of their class of that day and of their own
+/// groups in it.
 /// A cancelled lesson is not among them (AB-6).
 struct DueLessons {
     private let stays: SchoolStays
     private let snapshot: TimetableSnapshot
     private let groups: OwnGroups
     private let written: [UUID: [Day: [WrittenLesson]]]
-    /// By class and day, as far as they were asked for.
+    /// A cache of the lessons by class and day, filled on demand.
     private var slots: [UUID: [Day: [SchoolTimetable.Slot]]] = [:]
 
     init(of pupils: [UUID], _ stays: SchoolStays, days: ClosedRange<Day>, in transaction: borrowing Transaction) throws {
@@ -23,7 +24,8 @@ struct DueLessons {
         written = try Self.written(in: classes.sorted(), snapshot, days: days, in: transaction)
     }
 
-    /// By class and day, with nothing of what was taught: the index `lesson_of_day` alone answers.
+    /// Returns the recorded lessons by class and day.
+    /// Topics and homework are left out, so that the index `lesson_of_day` alone answers the query.
     private static func written(
         in classes: [UUID], _ snapshot: TimetableSnapshot, days: ClosedRange<Day>, in transaction: borrowing Transaction
     ) throws -> [UUID: [Day: [WrittenLesson]]] {
@@ -60,7 +62,7 @@ struct DueLessons {
     /// Classmates of the same groups, who have the same lessons.
     struct Alike: Sendable {
         let pupils: [UUID]
-        /// How many each of them had; a day without any is not there.
+        /// The number of lessons that each of these pupils had, by day; days without lessons are left out.
         let lessons: [Day: Int]
     }
 
@@ -100,7 +102,7 @@ struct DueLessons {
 }
 
 extension ClassStay {
-    /// Whether at least one of these days is in it.
+    /// Whether the stay includes at least one of these days.
     func meets(_ days: ClosedRange<Day>) -> Bool {
         (from ?? days.upperBound) <= days.upperBound && days.lowerBound <= (until ?? days.lowerBound)
     }

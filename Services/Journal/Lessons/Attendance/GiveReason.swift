@@ -4,14 +4,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Says why a pupil was not there, for all lessons of some days at once (AB-1, AB-2).
+/// Sets the reason for all of a pupil's absences within some days (AB-1, AB-2).
 ///
 /// Only lessons that he missed are touched: a reason makes nobody absent.
 struct GiveReason {
     let person: UUID
     let term: AbsenceTerm
     let reason: AbsenceReason
-    /// Whether it also takes the place of another reason.
+    /// Whether to overwrite a reason that is already recorded.
     let replaces: Bool
     /// The confirmed note from which the reason comes.
     var note: UUID?
@@ -29,9 +29,11 @@ struct GiveReason {
         return try Self.set(reason, from: note, of: person, where: lessons, in: transaction, outbox: outbox)
     }
 
-    /// Removes the reason of a corrected or withdrawn note from the lessons for which no note gives it any more. The pupil stays absent.
+    /// Removes the reason of a corrected or withdrawn note from the lessons for which no note gives it any more.
+    /// The pupil stays absent.
     ///
-    /// A reason is the note's if confirming it wrote the reason, or if a teacher saved it after the note was sent: the gradebook fills it in.
+    /// A reason is the note's if confirming it wrote the reason, or if a teacher saved it after the note was sent: the
+    /// gradebook fills it in.
     /// - Parameter old: the note as it was before the change, which is already saved.
     static func takeBack(of old: AbsenceNote, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let (person, term, reason) = (old.personID, old.term, old.registerReason)

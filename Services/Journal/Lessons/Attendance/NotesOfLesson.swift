@@ -4,19 +4,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What parents have said of pupils who miss a lesson, for whoever writes it down (AB-2).
+/// The parents' absence notes that cover a lesson, for the teacher who records it (AB-2).
 struct NotesOfLesson: Sendable {
-    /// By pupil; a confirmed note goes before one that nobody has read.
+    /// Each pupil's note; a confirmed note is preferred to an unconfirmed one.
     let byPupil: [UUID: AbsenceNote]
 
-    /// - Parameter pupils: who learns there.
+    /// - Parameter pupils: the pupils of the lesson.
     init(_ key: LessonKey, _ pupils: [ChildRecord], in transaction: borrowing Transaction) throws {
         byPupil = Dictionary(
             try AbsenceNote.standing(of: pupils.map(\.id), from: key.day, to: key.day, in: transaction)
                 .filter { $0.term.takesIn(key.number, on: key.day) }.map { ($0.personID, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// The same cells, in which whoever is simply absent has the reason that the class teacher has confirmed.
+    /// Returns the cells, with the reason from a confirmed note added to each absence that has none.
     func explain(_ cells: [UUID: CellEntry]) -> [UUID: CellEntry] {
         Dictionary(
             uniqueKeysWithValues: cells.map { pupil, entry -> (UUID, CellEntry) in
@@ -30,6 +30,6 @@ struct NotesOfLesson: Sendable {
 }
 
 extension AbsenceNote {
-    /// «б» or «у/п».
+    /// The sign that the note's reason gives in the register: «б» (ill) or «у/п» (valid reason).
     var registerSign: String { RegisterSign.text(RegisterSign.state(for: registerReason), registerReason) ?? "" }
 }

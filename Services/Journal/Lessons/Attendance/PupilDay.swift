@@ -17,11 +17,11 @@ struct PupilDay: Sendable {
         let state: AttendanceState?
         let reason: AbsenceReason?
 
-        /// Nil until the lesson is written down.
+        /// Whether the pupil was absent; nil until the lesson is recorded.
         var isMissed: Bool? { state.map { $0 == .absent || $0 == .excused } }
     }
 
-    /// Where he is.
+    /// A pupil's whereabouts at some time of the day.
     enum Place: Sendable, Equatable {
         /// At school; since when, if the gate saw him come.
         case here(since: TimeOfDay?)
@@ -35,9 +35,9 @@ struct PupilDay: Sendable {
         case unknown
     }
 
-    /// In their order.
+    /// The pupil's entries and exits at the gate, in time order.
     let passages: [Passage]
-    /// In their order.
+    /// The pupil's lessons of the day, in order.
     let lessons: [Lesson]
     /// The notes for this day that are not withdrawn.
     let notes: [AbsenceNote]
@@ -45,13 +45,13 @@ struct PupilDay: Sendable {
     /// Whether anybody has passed the school's gate today: only then does it mean something that somebody has not.
     let isGateInUse: Bool
 
-    /// The note by which he misses a lesson.
+    /// Returns the absence note that covers the lesson with this number.
     func note(for lesson: Int) -> AbsenceNote? { notes.first { $0.term.takesIn(lesson, on: day) } }
 
-    /// Whether somebody has said why he misses a lesson.
+    /// Whether the register or a note gives a reason for missing the lesson.
     func isExplained(_ lesson: Lesson) -> Bool { lesson.state == .excused || lesson.reason != nil || note(for: lesson.number) != nil }
 
-    /// Where he is by the latest of what is known.
+    /// Returns the pupil's whereabouts at a time, by the latest gate passage or recorded lesson, or else by a note.
     func place(at time: TimeOfDay) -> Place {
         let passage = passages.last { $0.time <= time }
         let written = lessons.last { $0.starts <= time && $0.state != nil }

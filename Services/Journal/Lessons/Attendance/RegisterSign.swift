@@ -2,13 +2,13 @@ import Events
 
 /// What stands in the register for whoever was not there, or not in time: «н», «б», «у/п», «н/п», «оп».
 enum RegisterSign {
-    /// As it is typed. «нб» was the only word for a good reason once and keeps its meaning.
+    /// The meaning of each sign that a teacher may type. «нб» is the older sign for a valid reason.
     static let typed: [String: (state: AttendanceState, reason: AbsenceReason?)] = [
         "н": (.absent, nil), "н/б": (.absent, nil), "б": (.excused, .illness), "у/п": (.excused, .valid), "уп": (.excused, .valid),
         "нб": (.excused, .valid), "н/п": (.absent, .notValid), "нп": (.absent, .notValid), "оп": (.late, nil),
     ]
 
-    /// Nil for whoever was there.
+    /// Returns the register's sign for an attendance state; nil for a pupil who was present.
     static func text(_ state: AttendanceState, _ reason: AbsenceReason?) -> String? {
         switch state {
         case .present: nil
@@ -18,7 +18,7 @@ enum RegisterSign {
         }
     }
 
-    /// The reason that fits a state: who was excused was so for a valid reason, whoever was there needs none.
+    /// Returns the reason made consistent with a state: an excused absence has a valid one, and presence has none.
     static func reason(_ reason: AbsenceReason?, of state: AttendanceState) -> AbsenceReason? {
         switch state {
         case .present, .late: nil
@@ -27,6 +27,6 @@ enum RegisterSign {
         }
     }
 
-    /// How a reason is kept: a good one excuses.
+    /// Returns the attendance state stored with a reason: `excused` for a valid one, otherwise `absent`.
     static func state(for reason: AbsenceReason) -> AttendanceState { reason == .notValid ? .absent : .excused }
 }

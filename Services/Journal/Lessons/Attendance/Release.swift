@@ -2,11 +2,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A pupil takes no part in a subject for some time, as in physical education after an illness (AB-7).
+/// A pupil's exemption from a subject for some time, as from physical education after an illness (AB-7).
 ///
-/// Nobody writes it into a lesson: «осв» stands wherever a teacher has typed nothing else, counts as no absence, and goes with the release.
+/// It is not stored in lessons: «осв» is shown wherever a teacher has typed nothing else, counts as no absence, and
+/// disappears when the release is deleted.
 struct Release: Sendable, Equatable, Identifiable {
-    /// In the register and in the diary.
+    /// The sign of a release in the register and in the diary.
     static let sign = "осв"
 
     let id: UUID
@@ -34,7 +35,7 @@ struct Releases: Sendable {
         ) { try Release(id: $0["id"], personID: $0["person_id"], subject: $0["subject"], from: $0["from_on"], until: $0["until_on"]) }
     }
 
-    /// The one by which a pupil takes no part in a lesson.
+    /// Returns the release that exempts a pupil from a subject on a day.
     func release(of person: UUID, from subject: String, on day: Day) -> Release? {
         all.first { $0.personID == person && $0.subject == subject && $0.from <= day && day <= $0.until }
     }

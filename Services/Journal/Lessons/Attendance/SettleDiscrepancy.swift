@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The class teacher sets right with one press what does not fit together in a pupil's day (BY-08).
+/// Resolves a discrepancy in a pupil's day, on one press by the class teacher (BY-08).
 struct SettleDiscrepancy {
     let child: UUID
     let schoolClass: ClassRecord

@@ -7,12 +7,13 @@ import Messaging
 import Postgres
 import Service
 
-/// Stores the discrepancies between gate, register and notes in the day of some classes, and publishes those that last for an hour.
+/// Stores the discrepancies between gate, register and notes in the day of some classes, and publishes those that last
+/// for an hour.
 struct WatchDiscrepancies {
-    /// How long the class teacher has before the parents hear.
+    /// How long the class teacher has to resolve a discrepancy before the parents are notified.
     static let patience: TimeInterval = 3600
 
-    /// Of one school.
+    /// The classes to check, all of one school.
     let classes: [ClassRecord]
     let zone: SchoolZone
 
@@ -81,7 +82,7 @@ struct WatchDiscrepancies {
         return told
     }
 
-    /// By class and identifier.
+    /// Returns a day's stored discrepancies, by class ID and discrepancy ID.
     private func known(on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [UUID: Known]] {
         let rows = try transaction.records(
             """

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Who passes the gate is at school, or is not any more: the class teacher sees it beside the register.
+/// Stores pupils' entries and exits at the gate, which the class teacher sees beside the register.
 enum WhenSomebodyPasses {
     /// How long passages are kept, in days.
     static let kept = 14

@@ -2,24 +2,25 @@ import Foundation
 import Kernel
 import Postgres
 
-/// By what a school turns an average into the mark that it proposes (FM-1 to FM-7).
+/// A school's rules for turning a pupil's average into a proposed final mark (FM-1 to FM-7).
 struct AssessmentRules: Sendable, Equatable {
-    /// From how many hundredths of an average on it is a 5, a 4, a 3.
+    /// The lowest average, in hundredths, that gives a 5; `four` and `three` are the thresholds for a 4 and a 3.
     var five = 450
     var four = 350
     var three = 250
-    /// With fewer marks nobody is assessed.
+    /// The minimum number of marks that a pupil needs to be assessed.
     var fewestMarks = 3
-    /// With more missed lessons in a hundred neither.
+    /// The maximum percentage of missed lessons with which a pupil is still assessed.
     var mostMissed = 50
     var retakes = Retakes.newer
-    /// Whether a mark that has not come by its day counts as the lowest one (MK-4).
+    /// Whether an owed mark that is overdue counts as the lowest mark (MK-4).
     var countsOwed = false
-    /// On which scale behaviour stands (FM-9).
+    /// The scale on which behaviour is graded (FM-9).
     var behaviour = Behaviour.pass
     /// After how many days a lesson closes by itself; nil for never.
     var lessonDays: Int?
-    /// How many days before and after its end teachers set the marks of a period; nil for always.
+    /// How many days before a period's end teachers may begin to set its final marks; nil for no limit.
+    /// `resultsAfter` is the limit after the end.
     var resultsBefore: Int?
     var resultsAfter: Int?
     /// Whether there is a mark below 2.
@@ -32,7 +33,7 @@ struct AssessmentRules: Sendable, Equatable {
 
     static let notAssessed = "н/а"
 
-    /// Whether a mark is one that the school gives; what was given before it thought otherwise stays.
+    /// Whether the school's scale allows a mark. Marks given under earlier rules stay valid.
     func gives(_ mark: String) -> Bool { givesOnes || MarkValue.plain(mark) != "1" }
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> AssessmentRules {

@@ -2,7 +2,7 @@
 enum Behaviour: String, CaseIterable, Sendable {
     case pass, words, five
 
-    /// What stands in place of a subject.
+    /// The subject name under which the result is stored.
     static let subject = "Поведение"
 
     /// From the best to the worst: `обр` is exemplary, `уд` and `неуд` are satisfactory or not.

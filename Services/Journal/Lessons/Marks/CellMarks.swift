@@ -1,10 +1,11 @@
 import Kernel
 import Web
 
-/// The marks of one pupil for one work: `4`, `4/3` for its two parts (MK-2), `2→4` where he has tried again (MK-6), and `4/2→4`.
+/// The marks of one pupil for one work: `4`, `4/3` for its two parts (MK-2), `2→4` where he has tried again (MK-6), and
+/// `4/2→4`.
 /// Each mark of five may have a plus or a minus: `4+/3-`.
 struct CellMarks: Sendable, Equatable {
-    /// The marks by part, of each part its attempts from the first to the last.
+    /// The marks of each part of the work, as that part's attempts from first to last.
     let parts: [[String]]
 
     static let maximumParts = 3
@@ -21,8 +22,8 @@ struct CellMarks: Sendable, Equatable {
 
     init(parts: [[String]]) { self.parts = parts }
 
-    /// Reads one mark as a teacher types it: `5` to `1` with an optional plus or minus, `зач` or `незач`. The caller checks whether
-    /// the school gives a `1`.
+    /// Reads one mark as a teacher types it: `5` to `1` with an optional plus or minus, `зач` or `незач`.
+    /// The caller checks whether the school gives a `1`.
     static func value(_ text: String) -> String? {
         func number(_ text: String) -> String? { text == "1" ? text : MarkValue(given: text)?.text }
         if let last = text.last, last == "+" || dashes.contains(last) {
@@ -34,13 +35,14 @@ struct CellMarks: Sendable, Equatable {
     /// What is stored in a column `shown`: the mark if it has a sign, or else nil.
     static func signed(_ mark: String) -> String? { MarkValue.plain(mark) == mark ? nil : mark }
 
-    /// A stored mark as it was typed. An older version changes the value alone, so a sign that belongs to another value is ignored.
+    /// Returns a stored mark as it was typed, from the columns `value` and `shown`.
+    /// An older release updates `value` alone, so a sign that belongs to another value is ignored.
     static func shown(_ value: String, _ signed: String?) -> String { signed.flatMap { MarkValue.plain($0) == value ? $0 : nil } ?? value }
 
-    /// The same for the value before a correction, which may be absent.
+    /// Returns the mark before a correction as it was typed; nil if there was no correction.
     static func shown(previous: String?, _ signed: String?) -> String? { previous.map { shown($0, signed) } }
 
-    /// Nil for what is no mark of a lesson.
+    /// Parses a word such as `4/2→4`; nil if it is not a valid combination of marks.
     init?(_ word: String) {
         var letters = Array(Self.arrows.reduce(word) { $0.replacing($1, with: "→") })
         for index in letters.indices.dropLast() where Self.dashes.contains(letters[index]) {
@@ -74,7 +76,7 @@ struct CellMarks: Sendable, Equatable {
     }
 }
 
-/// Whether homework was done, where it gets no mark (MK-8). What nobody has looked at has none of them.
+/// Whether homework that gets no mark was done (MK-8). Homework that nobody has checked has no state.
 enum HomeworkState: String, CaseIterable, Sendable {
     case done, partly, missing
 
@@ -86,7 +88,7 @@ enum HomeworkState: String, CaseIterable, Sendable {
         }
     }
 
-    /// Also as a keyboard has it.
+    /// Parses a typed sign, including its keyboard spellings such as `+-` for `±`.
     init?(typed word: String) {
         switch word {
         case "+": self = .done
@@ -97,11 +99,11 @@ enum HomeworkState: String, CaseIterable, Sendable {
     }
 }
 
-/// What stands in the place of a mark: «точка», a mark that must come, with the day by which it must where one is set (MK-4), or that
-/// homework was looked at without one.
+/// A placeholder in a mark's cell. It is either «точка», a dot for a mark that the pupil still owes, with an optional
+/// due day (MK-4), or the state of homework that was checked without a mark.
 struct OwedMark: Sendable, Equatable {
     let due: Day?
-    /// Nil for a «точка».
+    /// The state of the checked homework; nil for an owed mark («точка»).
     var homework: HomeworkState?
 
     private static let point = "•"
@@ -112,9 +114,9 @@ struct OwedMark: Sendable, Equatable {
     /// As it is typed: `•`, `• 10.10`, `+`.
     var text: String { [sign, due?.short].compactMap(\.self).joined(separator: " ") }
 
-    /// Takes it from the beginning of a cell: `.`, `. 10.10`, `• до 10.10`.
+    /// Removes an owed mark from the start of a cell's words and returns it: `.`, `. 10.10`, `• до 10.10`.
     ///
-    /// - Parameter lesson: the day of the lesson, from which on the day is looked for.
+    /// - Parameter lesson: the lesson's day; the due day is the first matching date from then on.
     static func take(from words: inout [String], lesson: Day?) -> OwedMark? {
         if let state = words.first.flatMap({ HomeworkState(typed: $0) }) {
             words.removeFirst()
@@ -134,7 +136,7 @@ struct OwedMark: Sendable, Equatable {
 }
 
 extension OwedMark {
-    /// What it means, for a family.
+    /// Returns the placeholder's meaning in words, for the family.
     func words(_ visit: Visit) -> String {
         switch homework {
         case .done: visit.tr("homework done")

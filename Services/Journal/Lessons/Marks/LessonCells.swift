@@ -14,18 +14,18 @@ struct LessonCells: Sendable, Equatable {
         let previous: String?
     }
 
-    /// What he has for one work.
+    /// A pupil's marks for one work, with all its parts and attempts.
     struct Mark: Sendable, Equatable {
-        /// By part and attempt.
+        /// The single marks, sorted by part and attempt.
         var given: [Given]
 
         /// As it is typed: `4`, `4/3`, `2→4`.
         var value: String { text(\.value) }
 
-        /// Of the newest attempt.
+        /// The comment on the newest attempt of the first part.
         var comment: String? { given.last { $0.part == 1 }?.comment }
 
-        /// What stood there before one of them was corrected.
+        /// The cell's text before its marks were corrected; nil if none was.
         var previous: String? { given.contains { $0.previous != nil } ? text { $0.previous ?? $0.value } : nil }
 
         private func text(_ word: (Given) -> String) -> String {
@@ -41,19 +41,19 @@ struct LessonCells: Sendable, Equatable {
         let reason: AbsenceReason?
     }
 
-    /// By the work's place.
+    /// The pupil's marks, by the work's position.
     var marks: [Int: Mark] = [:]
-    /// By the work's place.
+    /// The marks that the pupil still owes, by the work's position.
     var owed: [Int: OwedMark] = [:]
     var attendance: Attendance?
 
-    /// What he has for the lesson's first work, which most lessons have alone.
+    /// The pupil's marks for the lesson's first work, which in most lessons is the only one.
     var mark: Mark? { marks[LessonWork.first] }
 
     /// The first cell as its teacher would type it.
     var entry: CellEntry { entry(of: LessonWork.first) }
 
-    /// Whether he was there stands in the first cell alone.
+    /// Returns the cell of the work at a position. Only the first work's cell includes attendance.
     func entry(of place: Int) -> CellEntry {
         let attendance = place == LessonWork.first ? attendance : nil
         return CellEntry(

@@ -3,9 +3,9 @@ import Kernel
 import Postgres
 import Web
 
-/// Something that is marked in a lesson, «Контрольная № 2», and how much it weighs (MK-1, MK-5).
+/// A graded assignment in a lesson, such as «Контрольная № 2», with its weight (MK-1, MK-5).
 struct LessonWork: Sendable, Equatable {
-    /// Nil for the first work alone: an answer in the lesson needs no name.
+    /// The work's title; only the first work may have none, which means an answer in class.
     var title: String?
     /// The weight in tenths; 0 for what is shown and never counts.
     var tenths = 10
@@ -16,12 +16,13 @@ struct LessonWork: Sendable, Equatable {
 
     var kind: WorkKind? { title.flatMap { WorkKind(of: $0) } }
 
-    /// Whether a title says more than that the pupil answered in the lesson. Only such a title, or a comment, gives a mark its red corner.
+    /// Whether a title says more than that the pupil answered in the lesson.
+    /// Only such a title, or a comment, gives a mark its red corner.
     static func isTelling(_ title: String?) -> Bool {
         title.map { !["ответ", "ответ на уроке", "устный ответ", "работа на уроке", "классная работа"].contains($0.lowercased()) } ?? false
     }
 
-    /// The weight in a whole number, as messages know it; only what never counts is 0.
+    /// The weight rounded to a whole number, as events carry it; 0 only for a work that never counts.
     var weight: Int { tenths == 0 ? 0 : max(1, (tenths + 5) / 10) }
 
     /// The two stored columns: a whole weight of at least 1, and tenths where the weight is 0 or a fraction.
@@ -44,7 +45,7 @@ struct LessonWork: Sendable, Equatable {
 }
 
 extension LessonWork {
-    /// Finds the work of a mark: to be joined to `mark` and `lesson`.
+    /// The SQL join that adds a mark's `further_work` row, for a query that has `mark` and `lesson`.
     static let joined: SQL = """
         left join lateral (
             select title, tenths from further_work where mark.place > 1 and lesson_id = mark.lesson_id and place = mark.place offset 0
@@ -64,7 +65,7 @@ extension LessonWork {
         return works
     }
 
-    /// What lessons have beside their first work, by lesson and place.
+    /// Returns the lessons' works other than the first, by lesson and position.
     static func further(of lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Int: LessonWork]] {
         guard !lessons.isEmpty else { return [:] }
         var works: [UUID: [Int: LessonWork]] = [:]
@@ -78,7 +79,7 @@ extension LessonWork {
     }
 }
 
-/// What sort of work something is: its name says so. The letter stands above its column.
+/// The kind of a graded work, derived from its title. The raw value is the letter shown above the work's column.
 enum WorkKind: String, CaseIterable, Sendable {
     case control = "К"
     case independent = "С"
@@ -94,7 +95,7 @@ enum WorkKind: String, CaseIterable, Sendable {
     case test = "Т"
     case answer = "О"
     case homework = "Д"
-    /// By these a family sees whether the pupil is ready for the final examination (JR-19).
+    /// A trial exam, by which a family sees whether the pupil is ready for the final examination (JR-19).
     case trial = "Э"
 
     var title: String {
@@ -117,7 +118,7 @@ enum WorkKind: String, CaseIterable, Sendable {
         }
     }
 
-    /// What it weighs unless somebody says otherwise, in tenths.
+    /// The default weight of a work of this kind, in tenths.
     var tenths: Int {
         switch self {
         case .control, .sample, .trial: 30
@@ -126,7 +127,7 @@ enum WorkKind: String, CaseIterable, Sendable {
         }
     }
 
-    /// By how a name begins, for teachers write «Контрольная № 2» and «к/р».
+    /// The prefixes by which a title is matched to a kind, since teachers write «Контрольная № 2» or «к/р».
     private static let beginnings: [(text: String, kind: WorkKind)] =
         allCases.map { (String($0.title.lowercased().prefix(6)), $0) }
         + [
@@ -134,7 +135,7 @@ enum WorkKind: String, CaseIterable, Sendable {
             ("огэ", .trial), ("трениро", .trial),
         ]
 
-    /// Nil where a name says of no sort that it is one.
+    /// Derives the kind from the beginning of a work's title; nil if no kind matches.
     init?(of title: String) {
         let name = title.lowercased()
         guard let found = Self.beginnings.first(where: { name.hasPrefix($0.text) }) else { return nil }

@@ -4,7 +4,8 @@ import Postgres
 
 /// The `from` clauses that lead from pupils to their marks or absences, and on to the lessons by key.
 ///
-/// `offset 0` keeps the planner from reordering the join: a plan that it keeps for any values would start from all schools' lessons.
+/// `offset 0` keeps the planner from reordering the join: a plan that it keeps for any values would start from all
+/// schools' lessons.
 enum PupilEntries {
     /// The rows of a table as `mark`, each with its `lesson` and `further_work`. Lessons of clubs are left out.
     ///

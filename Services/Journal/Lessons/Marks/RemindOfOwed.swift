@@ -4,12 +4,12 @@ import Kernel
 import Messaging
 import Postgres
 
-/// MK-4: whoever must still hand something in is reminded three days before, once, and so are his parents: by a comment of the teacher
-/// who keeps the place for the mark.
+/// Reminds pupils and their parents of an owed mark, once, three days before it is due (MK-4).
+/// The reminder is a comment in the name of the teacher who noted the owed mark.
 struct RemindOfOwed {
     let school: UUID
 
-    /// How many days before.
+    /// How many days before the due day the reminder is sent.
     private static let ahead = 3
 
     /// - Returns: how many were reminded.

@@ -2,13 +2,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Writes down what pupils were given for one work of a lesson: marks, and the places that are kept for them.
+/// Saves the pupils' marks and owed marks for one work of a lesson.
 struct SaveMarks {
     let lesson: UUID
     let place: Int
     let by: UUID?
     let byName: String
-    /// Why marks are corrected; nil where nobody has to know.
+    /// The reason for correcting marks; nil where none is required.
     let reason: String?
 
     /// One mark to add, change or remove.
@@ -21,7 +21,8 @@ struct SaveMarks {
         let ended: Bool
     }
 
-    /// The mark's identifier. The first attempt at the first part of the first work keeps the released form, without a suffix.
+    /// The mark's identifier.
+    /// The first attempt at the first part of the first work keeps the released form, without a suffix.
     static func id(_ lesson: UUID, _ person: UUID, place: Int = LessonWork.first, part: Int = 1, attempt: Int = 1) -> UUID {
         .derived(from: lesson, "mark \(person)" + (place + part + attempt == 3 ? "" : " \(place)/\(part)/\(attempt)"))
     }
