@@ -12,7 +12,7 @@ enum HomeworkMinutes {
         .explained(error).converted(error, read: { HomeworkMinutes.read($0) }, written: { "\($0)" }).optional
     private static let error = Phrase.tr("Minutes from 1 to 300, such as 20.")
 
-    /// «20», «20 мин.», «1 ч 10 мин», «1,5 часа»; of «15–20» the greater.
+    /// Parses a duration into minutes: «20», «20 мин.», «1 ч 10 мин», «1,5 часа». «15–20» gives the greater.
     static func read(_ text: String) -> Int? {
         var (sum, rest) = (0, Substring(text.foldedLine))
         if let half = rest.wholeMatch(of: /([0-4])[.,]5 ?ч[а-я.]*/), let hours = Int(half.1) { return hours * 60 + 30 }
@@ -42,7 +42,7 @@ enum HomeworkNorms {
 
     enum Rest: Sendable { case holidays, weekend }
 
-    /// KT-6: the minutes of all subjects for one day.
+    /// Returns a grade's daily limit of homework in all subjects, in minutes (KT-6).
     static func limit(grade: Int, firstGrade: Int) -> Int {
         switch grade {
         case ...1: firstGrade
@@ -53,7 +53,8 @@ enum HomeworkNorms {
         }
     }
 
-    /// KT-7: the rest that homework takes. A weekend counts only where no school day lies between the two days to do it on.
+    /// Returns the holidays or weekend that homework would fall on, or nil (KT-7).
+    /// A weekend counts only if no school day lies between the day it is set and the day it is due.
     static func rest(given: Day, due: Day?, grade: Int, _ timetable: SchoolTimetable, of schoolClass: UUID) -> Rest? {
         let calendar = timetable.calendar
         let holidays = calendar.holidays(inYearWith: given).filter {
@@ -82,11 +83,11 @@ enum HomeworkNorms {
 
 /// What the pupils of a lesson have to do for the day on which its homework is due, in all subjects.
 struct HomeworkLoad: Sendable {
-    /// Nil where no lesson follows.
+    /// The day the homework is due; nil if no day is named and no lesson follows.
     let due: Day?
-    /// Of the pupil who has most.
+    /// The total minutes of homework of the pupil who has the most.
     private(set) var minutes = 0
-    /// Nil where nothing is due on a later day.
+    /// The grade's daily limit in minutes; nil if the homework is not due on a later day.
     private(set) var limit: Int?
     private let grade: Int
     private let rest: HomeworkNorms.Rest?
@@ -149,13 +150,13 @@ struct HomeworkLoad: Sendable {
         minutes = sums.max() ?? 0
     }
 
-    /// `На 23 ноября задано 80 мин из 150`; nil while nobody has named minutes.
+    /// Returns the day's total as a sentence, `На 23 ноября задано 80 мин из 150`; nil while no minutes are entered.
     func sum(_ visit: Visit) -> String? {
         guard let due, let limit, minutes > 0, limit > 0 else { return nil }
         return visit.tr("For %@ all subjects have given %@ min of %@.", visit.format.date(due), minutes, limit)
     }
 
-    /// What speaks against homework for that day.
+    /// Returns warnings where the homework exceeds the daily limit, or falls on holidays or a weekend.
     func warnings(_ visit: Visit) -> [String] {
         var warnings: [String] = []
         if let due, let limit, limit == 0 || minutes > limit {
@@ -178,7 +179,7 @@ struct HomeworkLoad: Sendable {
 /// The minutes of a lesson's homework with what they add up to, for the partial `plans/minutes`.
 struct HomeworkTime: Encodable, Sendable, Equatable {
     let field: Field
-    /// The hidden field with what ``field`` said.
+    /// The name of the hidden field that holds the original value of ``field``.
     let wasField: String
     let was: String
     let sum: String?

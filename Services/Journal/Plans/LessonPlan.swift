@@ -11,13 +11,13 @@ struct PlanLine: Sendable, Equatable {
     var homework: String?
     var minutes: Int?
 
-    /// In characters, as the fields of a lesson take them.
+    /// The maximum length of a topic or homework in characters, the same as in a lesson's form.
     static let longestText = 500
     static let longestWork = 200
 }
 
 extension PlanLine {
-    /// Several lines as one lesson; nil for none. What repeats is said once.
+    /// Merges several plan lines into one lesson, dropping repeated texts; nil for no lines.
     init?(joining lines: [PlanLine]) {
         guard let first = lines.first else { return nil }
         func joined(_ texts: [String], by sign: String) -> String {
@@ -49,7 +49,7 @@ extension PlanLine {
 
 /// The topics of a subject for a grade and a year, in their order (KT-1). Gradebooks follow it by ``PlanUse``.
 struct LessonPlan: Sendable {
-    /// What a plan is for.
+    /// The school, year, grade and subject that a plan is for.
     struct Scope: Sendable, Hashable {
         let school: UUID
         let year: Int
@@ -63,15 +63,16 @@ struct LessonPlan: Sendable {
     let author: UUID
     let authorName: String
     let madeAt: Date
-    /// What of its file was not used or was guessed, while it waits in its preview. Only its author sees it then.
+    /// What was skipped or guessed in the imported file; nil once a gradebook has adopted the plan.
+    /// Until then the plan is a preview that only its author sees.
     let account: CellAccount?
 
-    /// In lines: more than any subject has in a year.
+    /// The maximum number of lines in a plan: more than any subject has in a year.
     static let longest = 600
-    /// How long a preview waits at least, in seconds.
+    /// How long an unadopted preview is stored at least, in seconds.
     private static let waits: TimeInterval = 86_400
 
-    /// The plans that a teacher may choose among, the newest first: all that were ever taken, and his own that wait.
+    /// Returns the plans that a teacher may choose from, newest first: all ever adopted, and his own previews.
     static func of(_ scope: Scope, reader: UUID, in tx: borrowing Transaction) throws -> [LessonPlan] {
         try found(
             """
@@ -96,7 +97,7 @@ struct LessonPlan: Sendable {
         }
     }
 
-    /// Stores it with its lines, and forgets the school's abandoned previews.
+    /// Stores the plan with its lines, and deletes the school's expired previews.
     func save(_ lines: [PlanLine], in tx: borrowing Transaction) throws {
         try tx.execute(
             "delete from lesson_plan where school_id = \(scope.school) and account is not null and made_at < \(madeAt - Self.waits)")

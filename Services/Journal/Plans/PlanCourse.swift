@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 
-/// A lesson of a gradebook, by when it is.
+/// A gradebook's lesson, identified by its day and number.
 struct PlanLesson: Sendable, Hashable, Comparable, Codable {
     let day: Day
     let number: Int
@@ -22,7 +22,7 @@ extension PlanLesson {
 
 /// How one gradebook follows a plan (KT-3). Nothing here changes the plan, which others may follow too.
 struct PlanUse: Sendable, Equatable {
-    /// The first lesson that is held at this hour or later goes on with this line.
+    /// Pins a plan line to a lesson. If that lesson is not held, the next one that is takes the line.
     struct Place: Sendable, Equatable, Codable {
         let lesson: PlanLesson
         let line: Int
@@ -33,10 +33,10 @@ struct PlanUse: Sendable, Equatable {
     let count: Int
     /// The lines that share a lesson with the line before them.
     var joined: Set<Int> = []
-    /// In the order of their lessons.
+    /// The lines pinned to lessons, sorted by lesson.
     var places: [Place] = []
 
-    /// The lines of the lesson that begins with one; nil beyond the plan.
+    /// Returns line `first` with the following lines joined to it; nil beyond the plan's end.
     func lines(from first: Int) -> ClosedRange<Int>? {
         guard first >= 1, first <= count else { return nil }
         var last = first
@@ -45,18 +45,19 @@ struct PlanUse: Sendable, Equatable {
     }
 }
 
-/// The lines of a plan laid on the lessons of a year by their order (KT-2).
+/// The assignment of a plan's lines to a year's lessons, in order (KT-2).
 struct PlanCourse: Sendable {
     let use: PlanUse
     let lessons: [PlanLesson]
-    /// What each lesson gets; nil once the plan is over.
+    /// The plan lines of each lesson, parallel to `lessons`; nil once the plan is over.
     let taken: [ClosedRange<Int>?]
-    /// What the year has no lesson for, as the lessons that it would need.
+    /// The plan lines for which the year has no lesson left, one range per missing lesson.
     let left: [ClosedRange<Int>]
-    /// By line, the index of the last lesson that has it. A line that was passed over counts with the lesson before the jump.
+    /// By line, the index of the last lesson that has it.
+    /// A line that was passed over counts with the lesson before the jump.
     let lessonOfLine: [Int: Int]
 
-    /// - Parameter lessons: in their order.
+    /// - Parameter lessons: the gradebook's lessons of the year, in order.
     init(_ use: PlanUse, _ lessons: [PlanLesson]) {
         var (next, places) = (1, use.places[...])
         var (taken, left): ([ClosedRange<Int>?], [ClosedRange<Int>]) = ([], [])
@@ -86,11 +87,11 @@ struct PlanCourse: Sendable {
 
     func lines(of lesson: PlanLesson) -> ClosedRange<Int>? { lessons.firstIndex(of: lesson).flatMap { taken[$0] } }
 
-    /// The lesson that offers a line; nil for one that is left or was passed over.
+    /// Returns the lesson that a line is assigned to; nil if the line was skipped or no lesson is left for it.
     func lesson(of line: Int) -> PlanLesson? { lessonOfLine[line].flatMap { taken[$0]?.contains(line) == true ? lessons[$0] : nil } }
 
-    /// The last lines in pairs, each as the lesson that it would become, so that nothing is left. Empty where that would take more
-    /// than the lessons from a day on, or than the last lesson once the year is over.
+    /// Returns the last lines joined in pairs, one range per lesson, so that the whole plan fits the year.
+    /// Empty if that takes more lessons than remain from `today`; once the year is over, only its last lesson counts.
     func lastPairs(from today: Day) -> [ClosedRange<Int>] {
         let lastPlace = use.places.last?.lesson
         let free = zip(lessons, taken).filter { lesson, _ in
@@ -101,7 +102,7 @@ struct PlanCourse: Sendable {
         return stride(from: 0, to: last.count, by: 2).map { last[$0].lowerBound...last[$0 + 1].upperBound }
     }
 
-    /// The use in which a lesson goes on with a line. What was said about that lesson and later ones is forgotten.
+    /// Returns ``use`` with a line pinned to a lesson. Existing pins on that lesson and later ones are dropped.
     func placing(_ line: Int, at lesson: PlanLesson) -> PlanUse {
         var use = use
         let before = lessons.last { $0 < lesson }

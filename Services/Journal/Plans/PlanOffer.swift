@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What its plan offers to a lesson (KT-4).
+/// The topic, work and homework that a gradebook's plan suggests for a lesson (KT-4).
 struct PlanOffer: Sendable {
     /// The offer goes along with the lesson's form, so that what the teacher saw is what he takes.
     struct Fields: Inputs {
@@ -14,11 +14,11 @@ struct PlanOffer: Sendable {
         let minutes = Input.whole("plan-minutes", in: HomeworkMinutes.range).optional
     }
 
-    /// For the partial `plans/offer`.
+    /// The offer as the partial `plans/offer` shows it.
     struct Shown: Encodable, Sendable, Equatable {
-        /// `Урок 16 из 34`; nil where the plan has nothing for the lesson.
+        /// The lesson's position in the plan, such as № 16 of 34; nil where the plan has nothing for the lesson.
         let place: String?
-        /// What the key would write; nil for what is written already, and in a closed lesson.
+        /// The topic that accepting the offer would fill in; nil if one is already recorded or the lesson is closed.
         let topic: String?
         let work: String?
         let homework: String?
@@ -57,32 +57,33 @@ struct PlanOffer: Sendable {
             shortage: Self.words(shortage: shortage, visit))
     }
 
-    /// `16`, `33–34`.
+    /// Returns a range of line numbers as text: `16`, `33–34`.
     static func text(_ numbers: ClosedRange<Int>) -> String {
         numbers.count == 1 ? "\(numbers.lowerBound)" : "\(numbers.lowerBound)–\(numbers.upperBound)"
     }
 
-    /// `не хватает 1 урока`; nil for none.
+    /// Returns the number of missing lessons in words, `не хватает 1 урока`; nil for none.
     static func words(shortage: Int, _ visit: Visit) -> String? {
         shortage > 0 ? visit.trn(shortage, "%d lesson is lacking", "%d lessons are lacking") : nil
     }
 }
 
-/// An offer that a lesson's form has taken. It fills what is empty and replaces nothing.
+/// The plan's offer as the teacher accepted it in a lesson's form. It fills empty fields and replaces nothing.
 struct TakenOffer {
     let topic: String?
     let homework: String?
     let minutes: Int?
     private let work: String?
 
-    /// Nil where the key was not pressed.
+    /// Returns nil unless the teacher pressed the button that accepts the offer.
     init?(_ reader: FormReader) {
         let inputs = PlanOffer.inputs
         guard reader[inputs.isTaken] == true else { return nil }
         (topic, homework, minutes, work) = (reader[inputs.topic], reader[inputs.homework], reader[inputs.minutes], reader[inputs.work])
     }
 
-    /// The lesson's works with that of the plan. Marks that were given before keep their weight: it gets a column beside them.
+    /// Returns the lesson's works with the plan's work added.
+    /// If the lesson already has marks, the plan's work gets a new column, so that those keep their weight.
     func naming(_ works: [Int: LessonWork], hasMarks: Bool) -> [Int: LessonWork] {
         guard let work, works[LessonWork.first]?.title == nil, !works.values.contains(where: { $0.title == work }),
             let place = hasMarks ? LessonWork.places.first(where: { works[$0] == nil }) : LessonWork.first

@@ -9,13 +9,13 @@ struct PlanProgress: Sendable, Equatable {
     /// Nil for the whole class.
     let groupID: UUID?
     let subject: String
-    /// The lines that fall into the days. Those that the year has no lesson for count with its last one.
+    /// The number of plan lines that fall within the days. Lines without a lesson count with the year's last one.
     let planned: Int
-    /// The lessons that are written down, until today.
+    /// The number of lessons recorded up to today.
     let held: Int
-    /// The lines that those lessons covered, and those before the gradebook's first written lesson.
+    /// The number of plan lines covered: those of recorded lessons, and those before the first recorded lesson.
     let topics: Int
-    /// The lines that were due before today and whose lesson is not written down.
+    /// The number of plan lines that were due before today and whose lesson is not recorded.
     let behind: Int
     /// How many lessons the year lacks.
     let shortage: Int
@@ -29,7 +29,7 @@ struct PlanProgress: Sendable, Equatable {
 }
 
 extension PlanProgress {
-    /// Of every gradebook of some classes that follows a plan, in one statement.
+    /// Returns the progress of each of the classes' gradebooks that follows a plan, read in one SQL statement.
     ///
     /// A class that was divided counts until then, and its groups count its lessons as their first ones.
     static func of(
@@ -44,9 +44,9 @@ extension PlanProgress {
         }
     }
 
-    /// Nil without a plan.
+    /// The progress of one gradebook; nil if it follows no plan.
     ///
-    /// - Parameter days: nil for the whole year.
+    /// - Parameter days: the days to count; nil for the whole year.
     init?(_ book: PlanYear.Book, of schoolClass: UUID, _ year: PlanYear, days: ClosedRange<Day>? = nil, today: Day) {
         guard let course = year.course(of: book) else { return nil }
         func counts(_ lesson: PlanLesson) -> Bool { days?.contains(lesson.day) ?? true }

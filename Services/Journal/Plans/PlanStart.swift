@@ -1,7 +1,8 @@
 import Foundation
 import Kernel
 
-/// Where a gradebook stands in a plan that it takes within the year: by the topics that are written down, else by the count of lessons.
+/// Where a gradebook stands in a plan that it takes within the year: by the topics that are written down, else by the
+/// count of lessons.
 struct PlanStart: Sendable {
     /// How many of the last topics are looked for in the plan.
     private static let compared = 5
@@ -12,14 +13,14 @@ struct PlanStart: Sendable {
     private let firstOpen: Int
     /// The index of the next lesson to be held; the count of lessons once the year is over.
     let next: Int
-    /// The written topic by which the place was found, and how many lines that puts it from the count.
+    /// The recorded topic that was found in the plan, and by how many lines it shifts the position from the count.
     private(set) var match: (topic: String, shift: Int)?
 
     var nextLesson: PlanLesson? { plain.lessons.dropFirst(next).first }
     /// The line of the next lesson, which may lie beyond the plan.
     var line: Int { next + 1 + (match?.shift ?? 0) }
 
-    /// - Parameter topics: of the lessons until today.
+    /// - Parameter topics: the recorded topics of the lessons up to today.
     init(_ plan: UUID, _ lines: [PlanLine], _ lessons: [PlanLesson], topics: [PlanLesson: String], today: Day) {
         plain = PlanCourse(PlanUse(plan: plan, count: lines.count), lessons)
         let named = lessons.indices.filter { topics[lessons[$0]] != nil }
@@ -38,9 +39,9 @@ struct PlanStart: Sendable {
         }
     }
 
-    /// The course in which the next lesson has a line; past lessons without a topic lead up to it.
+    /// Returns the course that gives the next lesson a line; past lessons without a topic get the lines before it.
     ///
-    /// - Parameter chosen: nil for ``line``.
+    /// - Parameter chosen: the next lesson's line; nil for ``line``.
     func course(with chosen: Int? = nil) -> PlanCourse {
         let line = chosen ?? line
         let first = line - (next - firstOpen) >= 1 ? firstOpen : next

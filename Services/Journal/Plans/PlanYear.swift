@@ -4,9 +4,9 @@ import Postgres
 
 /// The lessons of some classes' gradebooks in a school year and the plans that they follow, read in one statement.
 struct PlanYear: Sendable {
-    /// A subject of a class or of one of its groups.
+    /// Identifies a gradebook: one subject of a class or of one of its groups.
     struct Book: Sendable, Hashable {
-        /// In whose journal its lessons stand.
+        /// The ID of the class under which the lessons are recorded.
         let classID: UUID
         /// Nil for the whole class.
         let groupID: UUID?
@@ -17,19 +17,21 @@ struct PlanYear: Sendable {
         fileprivate var whole: Book { Book(classID: classID, groupID: nil, subject: subject) }
     }
 
-    /// In which the school year began.
+    /// The calendar year in which the school year began.
     let year: Int
     /// Whether the school's terms reach into the spring. Until they do, nobody can say that lessons are lacking.
     let isComplete: Bool
-    /// Nil for a gradebook that has left its plan.
+    /// How each gradebook follows its plan; the value is nil for one that has dropped its plan.
     private var uses: [Book: PlanUse?] = [:]
     private var own: [Book: [PlanLesson]] = [:]
     private var written: [Book: Set<PlanLesson>] = [:]
 
+    /// Reads the plans and lessons of the classes' gradebooks.
+    ///
     /// - Parameters:
-    ///   - day: any of the year.
-    ///   - subject: nil for all.
-    ///   - withUnplanned: whether the lessons of the subject are read also where no plan is followed.
+    ///   - day: any day of the school year.
+    ///   - subject: the subject to read; nil for all.
+    ///   - withUnplanned: whether the subject's lessons are also read for gradebooks that follow no plan.
     init(
         of classes: [UUID], _ timetable: SchoolTimetable, with day: Day, subject: String? = nil, withUnplanned: Bool = false, today: Day,
         in tx: borrowing Transaction
@@ -81,8 +83,10 @@ struct PlanYear: Sendable {
         for book in Set(own.keys).union(recorded.keys) { add(recorded[book] ?? [], to: book, timetable, today: today) }
     }
 
-    /// A lesson that was written down outside the timetable was held, unless it was cancelled, replaced or fell on a day off since.
-    /// It stands for a lesson of its day about which nothing is written.
+    /// Merges a gradebook's recorded lessons into those of the timetable.
+    ///
+    /// A lesson recorded outside the timetable counts as held, unless it has since been cancelled, replaced or put on a
+    /// day off. It replaces an unrecorded lesson of the same day.
     private mutating func add(_ recorded: Set<PlanLesson>, to book: Book, _ timetable: SchoolTimetable, today: Day) {
         var lessons = Set(own[book] ?? [])
         for lesson in recorded.subtracting(lessons).sorted() where lesson.day <= today {
@@ -110,13 +114,13 @@ struct PlanYear: Sendable {
     /// The gradebooks that follow a plan.
     var planned: [Book] { Set(own.keys).union(uses.keys).filter { use(of: $0) != nil } }
 
-    /// A group of a divided class goes on with the class's plan until it has its own.
+    /// Returns how a gradebook follows its plan. A group of a divided class inherits the class's until it has its own.
     func use(of book: Book) -> PlanUse? { uses[book] ?? (continuesClass(book) ? uses[book.whole].flatMap(\.self) : nil) }
 
-    /// In their order; for such a group those of the class come first.
+    /// Returns a gradebook's lessons in order; for a group of a class divided mid-year, the class's come first.
     func lessons(of book: Book) -> [PlanLesson] { (continuesClass(book) ? own[book.whole] ?? [] : []) + (own[book] ?? []) }
 
-    /// Those that are written down, until today.
+    /// Returns a gradebook's recorded lessons up to today, including the class's before it was divided.
     func held(by book: Book) -> Set<PlanLesson> { (written[book] ?? []).union(continuesClass(book) ? written[book.whole] ?? [] : []) }
 
     func course(of book: Book) -> PlanCourse? { use(of: book).map { PlanCourse($0, lessons(of: book)) } }

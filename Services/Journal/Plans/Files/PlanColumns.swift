@@ -5,20 +5,20 @@ struct PlanColumns: Sendable, Equatable {
     enum Role: Sendable { case number, section, topic, hours, work, homework, minutes, control, practical, date }
 
     let titles: [String]
-    /// Nil for a column that is not read.
+    /// What each column holds; nil for a column that is not read.
     let roles: [Role?]
 
     /// The first column of a role.
     subscript(role: Role) -> Int? { roles.firstIndex(of: role) }
 
-    /// A list of topics alone.
+    /// The columns of a plan without a header, which has only topics.
     static let bare = PlanColumns(titles: [""], roles: [.topic])
 }
 
 extension PlanColumns {
-    /// Nil for a row that is no head.
+    /// Detects the columns from a table's header; nil if the row is not a header.
     ///
-    /// - Parameter second: the head's second row. A title with nothing above it belongs to the title on its left.
+    /// - Parameter second: the header's second row. A title with nothing above it belongs to the title on its left.
     init?(_ first: [String], _ second: [String] = []) {
         var (titles, roles): ([String], [Role?]) = ([], [])
         var above = ""
@@ -81,10 +81,10 @@ extension PlanColumns {
         return words.contains { $0.hasPrefix("раздел") } ? 1 : 2
     }
 
-    /// Whether a title of a head's second row stands below «Дата».
+    /// Whether a title in a header's second row, such as «план» or «факт», belongs under «Дата».
     static func isOfDate(_ title: String) -> Bool { title.foldedWords.contains { $0.hasPrefix("план") || $0.hasPrefix("факт") } }
 
-    /// Whether a row goes on with the head above it: «план», «факт», «Всего», «п/п».
+    /// Whether a row continues the header above it, with titles such as «план», «факт», «Всего», «п/п».
     static func isSecondRow(_ cells: [String]) -> Bool {
         let beginnings = ["план", "факт", "всего", "предметн", "метапредм", "личностн", "теори"]
         let endings = ["п п", "урока", "часов", "задание", "работы", "контрольные работы", "практические работы"]

@@ -2,15 +2,15 @@ import Foundation
 import Kernel
 import Tables
 
-/// A plan as a file or a pasted table has it (KT-1), with all that was not used or was guessed.
+/// A lesson plan parsed from a file or a pasted table (KT-1), with a record of what was skipped or guessed.
 struct PlanFile: Sendable {
     var lines: [PlanLine] = []
     var account = CellAccount()
 
-    /// In bytes.
+    /// The maximum size of a file, in bytes.
     static let largest = 4 << 20
     private static let maximumRows = 3000
-    /// Of a cell no more is looked at, in characters.
+    /// The maximum number of characters read from a cell.
     private static let longestCell = 2000
 
     static let tooLong = FileRefused(Sentence("A plan may have %@ lessons. Bring one subject of one year.", "\(LessonPlan.longest)"))
@@ -43,7 +43,8 @@ extension PlanFile {
         guard !lines.isEmpty else { throw FileRefused(Sentence("There is no topic below the head of the table.")) }
     }
 
-    /// Topics are full of commas, so the separator is the one by which the head has most known columns.
+    /// Parses text as a table, with the separator that gives the header the most known columns.
+    /// Counting separators would not work: topics are full of commas.
     private mutating func read(_ text: String, isPasted: Bool) throws(FileRefused) {
         var best: (sheet: Sheet, known: Int, notes: CellAccount)?
         var bare: Sheet?
@@ -67,7 +68,7 @@ extension PlanFile {
         try read(bare, name: "", columns: .bare)
     }
 
-    /// Sheets that are called after quarters are one plan. Of others the grade's is read, else the first.
+    /// Reads the plan from a workbook: all sheets named after terms, else the grade's sheet, else the first plan.
     private mutating func read(_ sheets: [Sheet], grade: Int) throws(FileRefused) {
         let plans = sheets.indices.filter { PlanTable.head(of: sheets[$0]) != nil }
         guard let first = plans.first else { throw Self.noHead }

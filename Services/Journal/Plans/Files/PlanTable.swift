@@ -3,26 +3,26 @@ import Tables
 
 /// Reads the rows of one sheet of a plan: lessons, sections and totals.
 struct PlanTable {
-    /// In how many of the first rows the head is looked for.
+    /// How many rows from the top are searched for the header.
     static let headWithin = 40
-    /// A topic with so many hours may be a section.
+    /// The number of hours from which a topic gets a warning that it may be a section.
     private static let manyHours = 5
 
     private(set) var file: PlanFile
-    /// Of the sheet, where the file has several.
+    /// The sheet's name; empty unless the file has several sheets.
     private let name: String
     private var columns = PlanColumns.bare
     private var section: String?
-    /// The row that names it, with the hours that it gives it.
+    /// The row that opens the current section, with the hours that it states.
     private var sectionHead: (row: Sheet.Row, hours: Int?)?
-    /// How many lines there were when the section began, and at the last total or quarter.
+    /// The number of plan lines when the section began; `partBegan` is the number at the last total or term.
     private var sectionBegan = 0
     private var partBegan = 0
     /// The numbers with which the next lesson may begin.
     private var expected: [Int] = []
-    /// How many lines of the last topic no row has spoken of yet: its hours may be merged across several rows.
+    /// How many lessons of the last topic still lack a row of their own: its hours may be merged across several rows.
     private var open = 0
-    /// What stands in the columns that are not read.
+    /// Sample values of the columns that are not read, by column index.
     private var unread: [Int: [String]] = [:]
 
     init(name: String, into file: PlanFile) { (self.name, self.file) = (name, file) }
@@ -38,9 +38,11 @@ struct PlanTable {
         return PlanColumns(rows[index].cells, below ?? []).map { ($0, below == nil ? 1 : 2) }
     }
 
+    /// Reads a sheet's rows into ``file``.
+    ///
     /// - Parameters:
-    ///   - merges: by the index of the row.
-    ///   - given: the columns of a table without a head.
+    ///   - merges: the merged cells, by row index.
+    ///   - given: the columns of a table without a header.
     mutating func read(_ rows: [Sheet.Row], merges: [Int: [Sheet.Merge]], columns given: PlanColumns?) throws(FileRefused) {
         var (index, hasHead) = (0, given != nil)
         while index < rows.count {
@@ -68,7 +70,7 @@ struct PlanTable {
 
     private func cell(_ role: PlanColumns.Role, of row: Sheet.Row) -> String { columns[role].map { row[$0] } ?? "" }
 
-    /// Of «№ п/п» and «№ урока» the one that names most lessons.
+    /// Returns a row's lesson numbers, from the number column («№ п/п», «№ урока») that names the most lessons.
     private func numbers(of row: Sheet.Row) -> PlanWords.Numbers? {
         columns.roles.indices.filter { columns.roles[$0] == .number }.compactMap { PlanWords.numbers(row[$0]) }.max { $0.count < $1.count }
     }
@@ -184,7 +186,7 @@ struct PlanTable {
         Sentence("Row %@, «%@», has no number and is taken as a section.", row, String(text.oneLine.prefix(60)))
     }
 
-    /// - Parameter hours: what a cell beside its name says.
+    /// - Parameter hours: the section's hours, if a cell beside its name states them.
     private mutating func begin(section text: String, in row: Sheet.Row, hours: Int? = nil) {
         let title = PlanWords.titleAndHours(text)
         let name = String(title.text.prefix(PlanLine.longestText))
@@ -262,7 +264,7 @@ struct PlanTable {
         }
     }
 
-    /// A cell in one line; nil for an empty one and for a dash.
+    /// Returns a cell's text on one line, cut to `longest`; nil for an empty cell, a dash or a spreadsheet error.
     private mutating func text(_ role: PlanColumns.Role, of row: Sheet.Row, longest: Int = PlanLine.longestText) -> String? {
         let text = cell(role, of: row).oneLine
         if let fault = Sheet.fault(of: text) {
@@ -275,7 +277,7 @@ struct PlanTable {
         return text.allSatisfy { "-–—".contains($0) } ? nil : String(text.prefix(longest)).oneLine
     }
 
-    /// «Дроби» of «12. Дроби».
+    /// Returns a topic without its leading number: «12. Дроби» gives «Дроби».
     private static func withoutNumber(_ text: String) -> String {
         let rest = text.drop(while: \.isNumber)
         return rest.count < text.count && (rest.hasPrefix(". ") || rest.hasPrefix(") ")) ? String(rest.dropFirst(2)) : text
@@ -313,7 +315,7 @@ struct PlanTable {
         return count
     }
 
-    /// Says where the numbers jump: a row may have been left out in copying.
+    /// Adds a warning where the lesson numbers jump: a row may have been lost in copying.
     private mutating func check(_ number: PlanWords.Numbers?, count: Int, _ row: Sheet.Row) {
         guard let range = number?.range else {
             let written = cell(.number, of: row)

@@ -1,11 +1,11 @@
 import Kernel
 import Tables
 
-/// What single cells of a plan say.
+/// Parsers for single cells of an imported lesson plan.
 enum PlanWords {
-    /// What stands in the column «№».
+    /// The lesson numbers in a cell of the column «№».
     struct Numbers: Sendable, Equatable {
-        /// Nil for «1.2» and «12/3», which count within a section.
+        /// The numbers of the lessons; nil for «1.2» and «12/3», which count within a section.
         let range: ClosedRange<Int>?
         /// Whether a spreadsheet had made a date of «5-6».
         var wasDate = false
@@ -13,7 +13,7 @@ enum PlanWords {
         var count: Int { range?.count ?? 1 }
     }
 
-    /// «5», «5.», «5-6», «5, 6», «Урок 5», «1.2»; nil for anything else.
+    /// Parses lesson numbers such as «5», «5.», «5-6», «5, 6», «Урок 5», «1.2»; nil for anything else.
     static func numbers(_ cell: String) -> Numbers? {
         guard cell.count <= 40 else { return nil }
         let words = cell.foldedWords.filter { !["урок", "уроки", "и"].contains($0) }
@@ -34,7 +34,7 @@ enum PlanWords {
         return Numbers(range: !isWithinSection && (isRange || isList) ? first...last : nil)
     }
 
-    /// «2», «2 ч.», «2 часа», «2,0»; «1+1», and a figure in each line of the cell, add up.
+    /// Parses hours such as «2», «2 ч.», «2 часа», «2,0». The figures in «1+1», or on separate lines, are added up.
     static func hours(_ cell: String) -> Int? {
         guard cell.count <= 40 else { return nil }
         var sum: Int?
@@ -53,7 +53,7 @@ enum PlanWords {
 
     static func isRoman(_ word: String) -> Bool { !word.isEmpty && word.count <= 5 && word.allSatisfy("ivx".contains) }
 
-    /// «Раздел 2. …», «Глава IV»; «Модуль числа» is a topic.
+    /// Whether a cell names a section explicitly, like «Раздел 2. …» or «Глава IV». «Модуль числа» is a topic.
     static func namesSection(_ cell: String) -> Bool {
         let words = String(cell.prefix(40)).foldedWords
         guard let first = words.first, words.count > 1 else { return false }
@@ -62,7 +62,8 @@ enum PlanWords {
             || first == "раздел" && cell.dropFirst(6).drop(while: \.isWhitespace).first.map { ":«\"".contains($0) } == true
     }
 
-    /// What is a section where it has no lesson's number: the above, «Тема 3. …», «Введение (4 ч)», or capitals alone.
+    /// Whether a cell without a lesson number reads as a section's title.
+    /// That holds for an explicit section, «Тема 3. …», «Введение (4 ч)», and text in capitals.
     static func looksLikeSection(_ cell: String) -> Bool {
         let words = cell.foldedWords
         return namesSection(cell) || titleAndHours(cell).hours != nil
@@ -70,7 +71,8 @@ enum PlanWords {
             || cell.count(where: \.isUppercase) > 6 && !cell.contains(where: \.isLowercase)
     }
 
-    /// «Введение» and 4 of «Введение (4 ч)», «Введение — 4 часа» and «Введение. 4 часа.».
+    /// Splits the trailing hours off a title.
+    /// «Введение (4 ч)», «Введение — 4 часа» and «Введение. 4 часа.» all give «Введение» and 4.
     static func titleAndHours(_ cell: String) -> (text: String, hours: Int?) {
         let text = cell.oneLine
         guard let last = text.lastIndex(where: \.isNumber), let before = text[..<last].lastIndex(where: { !$0.isNumber }) else {
@@ -82,13 +84,14 @@ enum PlanWords {
         return (title, hours)
     }
 
-    /// «2 четверть (16 ч)», «I полугодие».
+    /// Whether a cell names a term, like «2 четверть (16 ч)» or «I полугодие».
     static func namesPeriod(_ cell: String) -> Bool {
         let words = titleAndHours(cell).text.foldedWords
         return words.count <= 3 && words.dropFirst().contains { ["четверть", "полугодие", "триместр"].contains($0) }
     }
 
-    /// «Осенние каникулы», «Каникулы с 26 октября по 1 ноября»; not «Мои каникулы» or «Тема 3. Каникулы».
+    /// Whether a cell names school holidays, like «Осенние каникулы» or «Каникулы с 26 октября по 1 ноября».
+    /// Topics such as «Мои каникулы» or «Тема 3. Каникулы» do not count.
     static func namesHolidays(_ cell: String) -> Bool {
         let words: [String] = cell.foldedWords.filter { $0.first?.isNumber != true }
         let fillers: Set<String> = ["каникулы", "с", "со", "по", "до", "г", "года", "день", "дня", "дней", "мая"]
@@ -100,13 +103,14 @@ enum PlanWords {
             && words.allSatisfy { word in fillers.contains(word) || stems.contains(where: { word.hasPrefix($0) }) }
     }
 
-    /// 30 of «п. 1, № 3 (30 мин)».
+    /// Returns the minutes in the closing brackets of a homework text: 30 for «п. 1, № 3 (30 мин)».
     static func closingMinutes(_ homework: String) -> Int? {
         guard let bracket = homework.lastIndex(of: "("), String(homework[bracket...]).folded.contains("мин") else { return nil }
         return HomeworkMinutes.read(homework[bracket...].filter { $0 != "(" && $0 != ")" })
     }
 
-    /// The work with which a sentence of a topic begins: «Дроби. Итоговая контрольная работа», but not «Анализ контрольной работы».
+    /// Returns the title of the graded work with which a sentence of the topic begins, or nil.
+    /// «Дроби. Итоговая контрольная работа» has one; «Анализ контрольной работы» does not.
     static func work(inTopic topic: String) -> String? {
         let kinds: [(words: String, kind: WorkKind)] = [
             ("контрольная работа", .control), ("к р", .control), ("контрольный диктант", .dictation), ("диктант", .dictation),

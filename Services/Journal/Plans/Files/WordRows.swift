@@ -1,16 +1,16 @@
 import Kernel
 import Tables
 
-/// Puts together the rows of a table that was copied from Word as plain text. There a line break within a cell looks like the end of
-/// a row, and a merged cell has one tab however many columns it covers.
+/// Puts together the rows of a table that was copied from Word as plain text. There a line break within a cell looks
+/// like the end of a row, and a merged cell has one tab however many columns it covers.
 struct WordRows {
     private(set) var rows: [Sheet.Row] = []
     private(set) var account = CellAccount()
     private var rest: ArraySlice<Sheet.Row>
-    /// Whether the table has shown a section that nothing but its merged row marks.
+    /// Whether a section was seen that is marked only by its merged row, not by its wording.
     private var hasPlainSections = false
 
-    /// - Parameter lines: of the text, divided at their tabs.
+    /// - Parameter lines: the lines of the pasted text, split at tabs.
     init(_ lines: [Sheet.Row]) {
         rest = lines[...]
         guard let columns = readHead(), columns.roles.count > 1 else {
@@ -20,7 +20,7 @@ struct WordRows {
         while let line = rest.popFirst() { read(line, below: columns) }
     }
 
-    /// The cells of two lines whose break lies within a cell.
+    /// Joins the cells of two lines that were split by a line break within a cell.
     private static func joined(_ first: [String], _ second: [String]) -> [String] {
         let middle = [first.last ?? "", second.first ?? ""].filter { !$0.isEmpty }.joined(separator: "\n")
         return first.dropLast() + [middle] + second.dropFirst()
@@ -57,7 +57,7 @@ struct WordRows {
         return PlanColumns(cells, second?.cells ?? [])
     }
 
-    /// The two rows of a head with a cell for each column.
+    /// Returns the two rows of a header, padded so that each has one cell per column.
     private static func widened(_ first: [String], _ second: [String]) -> ([String], [String]) {
         var (top, below): ([String], [String]) = ([], [])
         // A browser leaves out the cells of the second row that the first covers.

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where a plan is pasted or loaded, or one is chosen that the school has for the subject and grade.
+/// The page that imports a plan from pasted text or a file, or picks one that the school already has.
 struct BringPlanPage: Page {
     struct Known: Encodable, Sendable, Equatable {
         let title: String

@@ -8,13 +8,13 @@ import Web
 
 /// The gradebooks of a school, and what the reader may do about their plans.
 ///
-/// Whoever writes in a gradebook reads its plan. Its own teachers and the heads change it: a class teacher writes in all subjects of her
-/// class, but does not plan a colleague's.
+/// Whoever writes in a gradebook reads its plan. Its own teachers and the heads change it: a class teacher writes in
+/// all subjects of her class, but does not plan a colleague's.
 struct PlanBooks: Sendable {
     struct Entry: Sendable {
         let book: PlanYear.Book
         let className: ClassName
-        /// `7 «Б», 1 группа`.
+        /// The name of the class or group: `7 «Б», 1 группа`.
         let title: String
         let mayRead: Bool
         let mayChange: Bool
@@ -24,7 +24,7 @@ struct PlanBooks: Sendable {
 
     let school: UUID
     let timetable: SchoolTimetable
-    /// By class.
+    /// All gradebooks of the school, sorted by class.
     let all: [Entry]
     let isHead: Bool
 
@@ -60,7 +60,7 @@ struct PlannedBook: Sendable {
     static let notHis = Problem(.forbidden, "The plan of a gradebook is changed by its teacher or a head of the school")
 
     let entry: PlanBooks.Entry
-    /// It is among them.
+    /// The gradebooks of the same grade and subject, including this one.
     let parallel: [PlanBooks.Entry]
     let scope: LessonPlan.Scope
     let year: PlanYear
@@ -71,7 +71,7 @@ struct PlannedBook: Sendable {
     var course: PlanCourse? { year.course(of: book) }
     var query: TeacherAddress.Query { ["subject": book.subject] }
 
-    /// - Parameter isChanging: refuses whoever only reads, and makes changes of the subject's plans wait for each other.
+    /// - Parameter isChanging: whether to refuse a user who may only read, and lock the subject's plans.
     init(_ visit: Visit, isChanging: Bool = false, in tx: borrowing Transaction) throws {
         guard let group = try Directory.group(try visit.uuid("group"), in: tx) else { throw Problem.notFound }
         let books = try PlanBooks(of: group.schoolID, visit, in: tx)
@@ -106,15 +106,16 @@ struct PlannedBook: Sendable {
     /// The gradebooks that follow a plan.
     func followers(of plan: UUID) -> [PlanBooks.Entry] { parallel.filter { year.use(of: $0.book)?.plan == plan } }
 
-    /// Whether the reader's corrections reach everybody who follows a plan. Anybody else's make a copy for his own gradebooks.
+    /// Whether the reader's corrections reach everybody who follows a plan.
+    /// Anybody else's make a copy for his own gradebooks.
     func mayCorrect(_ plan: LessonPlan, _ visit: Visit) -> Bool { isHead || plan.author == visit.viewer.personID }
 
-    /// A plan that the reader may take.
+    /// Returns the plan with this ID, if it is for this grade and subject and the user may adopt it.
     func plan(_ id: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws -> LessonPlan? {
         try LessonPlan.of(scope, reader: visit.viewer.personID, in: tx).first { $0.id == id }
     }
 
-    /// Where a gradebook of the parallel would stand in a plan.
+    /// Returns the position at which a gradebook of this grade would start if it adopted a plan.
     func start(of book: PlanYear.Book, in plan: LessonPlan, _ lines: [PlanLine], today: Day, in tx: borrowing Transaction) throws
         -> PlanStart
     {

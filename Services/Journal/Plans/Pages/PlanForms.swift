@@ -7,13 +7,14 @@ import Postgres
 import Tables
 import Web
 
-/// What teachers do about plans. None of it changes a lesson, and only a correction by its author or a head reaches a colleague.
+/// Handles the forms about lesson plans.
+/// None changes a lesson, and only a correction by the plan's author or a head affects a colleague's gradebook.
 struct PlanForms {
     let database: Database
 
     private static let replaced = Problem(.conflict, "This gradebook has another plan by now: open it again")
 
-    /// Reads a plan and shows it. Nothing follows it yet.
+    /// Imports a plan from pasted text or a file and redirects to its preview. No gradebook follows it yet.
     func bring(_ visit: Visit) async throws -> Answer {
         let (inputs, reader) = (PlanInputs.bringing, try await visit.formReader())
         let first = try await database.read { try PlannedBook(visit, in: $0) }
@@ -39,7 +40,7 @@ struct PlanForms {
         }
     }
 
-    /// The gradebook, and the others that are ticked, follow the plan from where each of them stands.
+    /// Adopts a plan for the gradebook and for the others that are ticked, each from its own current position.
     func take(_ visit: Visit) async throws -> Answer {
         let inputs = PlanInputs.taking
         let (id, line, others) = try await visit.formReader().read(inputs.plan, inputs.line, inputs.others)
@@ -90,7 +91,7 @@ struct PlanForms {
         }
     }
 
-    /// Corrects the words of a line, in a copy where the plan is a colleague's.
+    /// Corrects the text of a plan line. A colleague's plan is copied first, unless the user is a head.
     func correct(_ visit: Visit) async throws -> Answer {
         let inputs = PlanInputs.correcting
         let (seen, number, topic, work, homework, minutes) = try await visit.formReader().read(
@@ -140,7 +141,7 @@ struct PlanForms {
         return .seeOther(Routes.address("/journal/plans", query: ["saved": 1]))
     }
 
-    /// Changes the gradebook's own place in the plan that the page showed.
+    /// Applies a change to how the gradebook follows its plan; throws if that is no longer the plan the page showed.
     private func change(
         _ plan: UUID, showing line: Int?, _ visit: Visit, _ changed: @escaping @Sendable (PlanCourse) throws -> PlanUse
     ) async throws -> Answer {

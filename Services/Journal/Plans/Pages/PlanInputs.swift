@@ -13,15 +13,15 @@ enum PlanInputs {
 
     struct Taking: Inputs {
         let plan = PlanInputs.plan
-        /// With which the next lesson goes on.
+        /// The plan line for the next lesson.
         let line = PlanInputs.line.optional
-        /// Further gradebooks of the grade.
+        /// The other gradebooks of the grade that adopt the plan too.
         let others = Input.identifier("also").many
     }
 
     struct Joining: Inputs {
         let plan = PlanInputs.plan
-        /// The lines that are to share a lesson with the line before them, and those that are to have their own again.
+        /// The lines that are to share a lesson with the line before them; `split` undoes that.
         let joined = Input.whole("join", in: 2...LessonPlan.longest).many
         let split = Input.whole("split", in: 2...LessonPlan.longest).many
     }

@@ -16,10 +16,10 @@ struct PlanLinePage: Page {
     let address: String
     let fields: [Field]
     let kinds: [String]
-    /// Whom a correction reaches, where others follow the plan.
+    /// A notice on which other gradebooks a correction affects, or that it will make a copy of the plan.
     let reach: String?
     let placing: String
-    /// The lesson that is to go on with this line; nil where the year has none.
+    /// The field that chooses the lesson to put this line on; nil if the year has no lessons.
     let lesson: Field?
     let joining: String
     /// The next line, which may share this one's lesson.
@@ -29,7 +29,7 @@ struct PlanLinePage: Page {
 }
 
 extension PlanLinePage {
-    /// How many past lessons are offered to go on from.
+    /// How many past lessons are offered as the line's lesson.
     private static let pastLessons = 10
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {

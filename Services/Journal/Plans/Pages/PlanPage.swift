@@ -8,7 +8,7 @@ import Web
 struct PlanPage: Page {
     struct Figures: Encodable, Sendable, Equatable {
         let planned: Int
-        /// In the year, by the timetable and its changes.
+        /// The number of lessons in the year, by the timetable and its changes.
         let lessons: Int
         let held: Int
         let topics: Int
@@ -28,11 +28,11 @@ struct PlanPage: Page {
     let heading: String
     let gradebook: String
     let saved: String?
-    /// Nil without a plan, as are the figures and the lines.
+    /// The plan's ID; nil if the gradebook follows no plan, and then `figures` and `lines` are nil too.
     private(set) var plan: UUID?
     private(set) var figures: Figures?
     private(set) var lines: PlanRows?
-    /// Who brought it, and which gradebooks follow it too.
+    /// A sentence on who imported the plan and which other gradebooks follow it.
     private(set) var origin: String?
     private(set) var shortage: String?
     private(set) var joining: Joining?
@@ -40,7 +40,7 @@ struct PlanPage: Page {
     private(set) var unwritten: String?
     private(set) var sheet: String?
     private(set) var leaving: Confirmation?
-    /// Nil for whoever only reads.
+    /// The address of the page that imports a plan; nil for a user who may only read.
     let bringing: String?
 }
 
@@ -102,7 +102,7 @@ extension PlanPage {
             decision: visit.tr("Go on without a plan"))
     }
 
-    /// How a plan fits the year: that lessons are lacking, or anything else worth a word.
+    /// Returns a warning if the year has too few lessons for the plan, or else an optional note on how it fits.
     static func fit(of course: PlanCourse, in book: PlanYear.Book, _ year: PlanYear, _ visit: Visit) -> (shortage: String?, note: String?) {
         if let words = PlanOffer.words(shortage: year.shortage(of: course, in: book), visit) {
             return (visit.tr("To finish the plan this year, %@.", words), nil)
@@ -114,7 +114,7 @@ extension PlanPage {
         return (nil, course.spare > 0 ? visit.tr("Lessons to spare after the plan's end: %@.", course.spare) : nil)
     }
 
-    /// The plan as a file that can be corrected and brought again.
+    /// Downloads the plan as an XLSX file, which can be edited and imported again.
     static func sheet(_ visit: Visit, _ database: Database) async throws -> Answer {
         let read = try await database.read { try Reading(visit, in: $0) }
         guard let course = read.planned.course else { throw Problem.notFound }

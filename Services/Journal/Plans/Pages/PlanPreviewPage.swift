@@ -22,10 +22,10 @@ struct PlanPreviewPage: Page {
     let plan: UUID
     let shortage: String?
     let note: String?
-    /// The line of the next lesson; nil before the year's first lesson and after its last.
+    /// The field that chooses the next lesson's plan line; nil before the year's first lesson and after its last.
     let start: Field?
     let boxes: [Box]
-    /// That the gradebook has a plan, which this one replaces.
+    /// A notice that this plan will replace the gradebook's current one.
     let replacing: String?
     let another: String
     let account: AccountView?

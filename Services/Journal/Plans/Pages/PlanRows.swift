@@ -6,18 +6,18 @@ import Web
 struct PlanRows: Encodable, Sendable, Equatable {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
-        /// Above the first line of each section.
+        /// The section's title; set only on its first line.
         let section: String?
         let topic: String
         let work: String?
-        /// With its minutes.
+        /// The homework, followed by its expected minutes.
         let homework: String?
-        /// Nil for a line without a lesson.
+        /// The date of the line's lesson; nil for a line without a lesson.
         let day: String?
         let tag: Tag?
         let isHeld: Bool
         let isCurrent: Bool
-        /// Where it is corrected; nil for whoever only reads.
+        /// The address of the page that edits the line; nil for a user who may only read.
         let address: String?
     }
 

@@ -8,13 +8,13 @@ import Web
 struct PlansPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
-        /// `пройдено 15 из 34`; nil without a plan.
+        /// How much of the plan is covered, `пройдено 15 из 34`; nil without a plan.
         let progress: String?
         let tag: Tag?
         let address: String
     }
 
-    /// A head's setting for his school.
+    /// The form in which a head sets the school's daily limit of homework for the first grade.
     struct Limit: Encodable, Sendable, Equatable {
         let address: String
         let field: Field
@@ -24,7 +24,7 @@ struct PlansPage: Page {
     let title: String
     let section = "gradebook"
     let saved: String?
-    /// The classes to choose among, where he has more gradebooks than a page lists.
+    /// Links that filter the gradebooks by class; empty unless the user has too many to list.
     let shelves: [LinkRow.Link]
     let rows: [Row]
     let limits: [Limit]
