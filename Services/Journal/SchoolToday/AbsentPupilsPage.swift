@@ -22,13 +22,13 @@ struct AbsentPupilsPage: Page {
     let back: String
     let summary: String
     let classes: [Row]
-    /// The page of all grades, while one is shown.
+    /// The address of this page for all grades; nil unless it is filtered by grade.
     let everybody: String?
 }
 
 extension AbsentPupilsPage {
     static let grade = Input.whole("grade", in: 0...13)
-    /// So many classes with unexplained absences are unfolded.
+    /// The maximum number of classes with unexplained absences that are shown unfolded.
     private static let maximumOpen = 3
 
     static func address(_ school: UUID, grade: Int? = nil) -> String {

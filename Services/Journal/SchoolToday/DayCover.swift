@@ -15,7 +15,7 @@ struct DayCover: Sendable {
 
     let day: Day
     let school: UUID
-    /// In the order in which they begin.
+    /// The lessons, sorted by start time.
     let lessons: [Lesson]
 
     var open: [Lesson] { lessons.filter { $0.decision == .none } }
@@ -35,14 +35,14 @@ struct DayCover: Sendable {
         self.lessons = lessons.sorted { $0.hour < $1.hour }
     }
 
-    /// Where it is decided.
+    /// Returns the address of the page where a substitute for the lesson is chosen.
     func address(of lesson: Lesson) -> String {
         Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, lesson.absence.id, fragment: "day-\(day)")
     }
 }
 
 extension DayCover.Lesson {
-    /// Two shifts have lessons of the same number at different times.
+    /// The lesson's sort key: start time, then number. Two shifts have lessons of one number at different times.
     var hour: (minutes: Int, number: Int) { (bell?.starts.minutes ?? 0, meeting.slot.number) }
 
     func classNames(among classes: [ClassRecord]) -> String {
@@ -50,7 +50,7 @@ extension DayCover.Lesson {
     }
 }
 
-/// Today's cover as a table: a row for each absent teacher, a column for each hour.
+/// Today's substitutions as a table: a row for each absent teacher, a column for each hour.
 struct CoverTable: Encodable, Sendable, Equatable {
     struct Hour: Encodable, Sendable, Equatable {
         let title: String
@@ -79,7 +79,7 @@ struct CoverTable: Encodable, Sendable, Equatable {
     let hours: [Hour]
     let rows: [Row]
 
-    /// The others are on the page of substitutions.
+    /// The maximum number of teachers in the table; the others are on the page of substitutions.
     private static let maximumTeachers = 4
 
     /// Nil when no absent teacher has a lesson today.

@@ -14,7 +14,7 @@ struct GradebookMatrix: Encodable, Sendable, Equatable {
         let name: String
         let letter: String
         let address: String
-        /// The list of its gradebooks, which a telephone offers instead of the table.
+        /// The address of the list of the class's gradebooks, which a phone offers instead of the table.
         let gradebooks: String
         let beginsGrade: Bool
     }
@@ -68,7 +68,7 @@ struct GradebookMatrix: Encodable, Sendable, Equatable {
         }
     }
 
-    /// A class that learns a subject in groups has several gradebooks: its cell leads to their list.
+    /// Returns the link in a class's cell: to its gradebook, or to their list if it learns the subject in groups.
     private static func link(_ books: [SchoolGradebooks.Gradebook], _ name: ClassName, _ school: UUID, _ visit: Visit) -> Link? {
         guard let first = books.first else { return nil }
         let progress = SchoolGradebooks.Gradebook.progress(of: books)

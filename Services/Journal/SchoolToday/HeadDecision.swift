@@ -3,19 +3,20 @@ import Foundation
 import Kernel
 import Web
 
-/// Something in Journal that waits for a head's decision. There is at most one line of each kind, to leave room for Notifier's.
+/// Something in Journal that waits for a head's decision.
+/// There is at most one line of each kind, to leave room for Notifier's.
 struct HeadDecision: Encodable, Sendable, Equatable {
     let text: String
     let detail: String
     let action: String
     let address: String
-    /// The page's one main button.
+    /// Whether this line's action is the page's one main button.
     var isMain = false
 
-    /// So many lines are shown, those of Notifier included.
+    /// The maximum number of lines shown, those of Notifier included.
     static let maximumShown = 4
 
-    /// The next lesson of today that nobody will hold; without one, those of the next school day.
+    /// Returns a line for today's next lesson without a teacher, or else for such lessons on the next school day.
     static func cover(_ today: DayCover, next: DayCover?, _ classes: [ClassRecord], _ visit: Visit) -> HeadDecision? {
         let time = visit.zone.timeOfDay(of: visit.now)
         if let lesson = today.open.first(where: { $0.bell.map { time < $0.ends } ?? true }) {
@@ -35,7 +36,7 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: next.open.allSatisfy { $0.absence == first.absence } ? next.address(of: first) : next.address, isMain: true)
     }
 
-    /// The class with the largest share of ill pupils, where that is much.
+    /// Returns a line for the class with the largest share of ill pupils; nil unless a class has many ill.
     static func illness(_ classes: [ClassPresence], _ visit: Visit) -> HeadDecision? {
         let ill = classes.filter(\.isMuchIll).sorted { $0.ill * $1.all > $1.ill * $0.all }
         guard let first = ill.first else { return nil }

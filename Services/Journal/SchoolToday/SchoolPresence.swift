@@ -7,9 +7,9 @@ import Web
 /// Where the pupils of a class are at a time, counted as the page of the class counts them.
 struct ClassPresence: Sendable {
     let record: ClassRecord
-    /// Once the day is over, also those who have gone home.
+    /// The number of pupils present; once the day is over, it includes those who have gone home.
     private(set) var here = 0
-    /// Gone home while lessons go on, or not heard of yet.
+    /// The number of pupils who left while lessons go on, or whose whereabouts are still unknown.
     private(set) var others = 0
     private(set) var excused: [ChildRecord] = []
     private(set) var missing: [ChildRecord] = []
@@ -19,7 +19,7 @@ struct ClassPresence: Sendable {
 
     var all: Int { here + others + excused.count + missing.count }
     var address: String { Routes.address("/journal/classes/{class}/today", record.id) }
-    /// A fifth of a class is the share at which a head considers suspending its lessons; one or two children never are.
+    /// Whether at least three pupils and a fifth of the class are ill; a head then considers suspending its lessons.
     var isMuchIll: Bool { ill >= 3 && ill * 5 >= all }
 
     init(_ record: ClassRecord, _ pupils: [(child: ChildRecord, day: PupilDay)], at time: TimeOfDay, isDayOver: Bool = false) {
@@ -41,7 +41,7 @@ struct ClassPresence: Sendable {
         }
     }
 
-    /// The classes that have lessons today. The day is over when the last of their lessons is.
+    /// Returns the presence of each class that has lessons today. The day is over when the last class's lessons are.
     static func of(_ classes: [ClassRecord], _ days: [ClassToday], _ visit: Visit) -> [ClassPresence] {
         let time = visit.zone.timeOfDay(of: visit.now)
         let pupils = Dictionary(days.map { ($0.classID, $0.pupils) }) { $1 }
@@ -55,7 +55,7 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
     struct Grade: Encodable, Sendable, Equatable {
         let title: String
         let share: String
-        /// The drawing in words.
+        /// The drawing's text alternative, for screen readers.
         let label: String
         let address: String
         let seats: SeatDrawing
@@ -68,10 +68,10 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
     let all: Int
     let excused: Int
     let missing: Int
-    /// How many have gone home or are not heard of; nil for none.
+    /// The number of pupils who have gone home or whose whereabouts are unknown; nil for none.
     let others: Int?
     let alarm: String?
-    /// The class of which most are missing, where there is one such.
+    /// Names the class with the most unexplained absences; nil if there is a tie, or no class has more than one.
     let worst: String?
     let address: String
     let grades: [Grade]

@@ -7,13 +7,14 @@ struct SchoolQuery: Sendable, Equatable {
     private(set) var letter: String?
     private(set) var words: [String] = []
 
-    /// What people say for a subject, with the beginnings of its names.
+    /// Colloquial names of subjects, each with the prefixes of the official names that it matches.
     private static let nicknames = [
         "физра": ["физкульт", "физическ"], "физкультура": ["физическ"], "изо": ["изобразит"], "литра": ["литерат"], "матеша": ["математ"],
         "обж": ["обзр", "безопасност"], "обзр": ["обж", "безопасност"],
     ]
 
-    /// The ways to read a text, the likeliest first: as it stands, and as if the keyboard had been Russian («7, fku» is «7б алг»).
+    /// The ways to read a text, the likeliest first: as it stands, and as if the keyboard had been Russian («7, fku» is
+    /// «7б алг»).
     static func readings(of text: String, classes: [ClassName]) -> [SchoolQuery] {
         let texts = [text, RussianTyping.onRussianKeys(text)]
         // Without letters, a sign after the grade is the key of a class's letter, unless a number follows it («9.1»).
@@ -38,7 +39,7 @@ struct SchoolQuery: Sendable, Equatable {
         }
     }
 
-    /// The runs of letters and the runs of digits.
+    /// Splits a text into its runs of letters and its runs of digits.
     private static func words(of text: String) -> [String] {
         text.foldedWords.flatMap { word in
             word.reduce(into: [String]()) { runs, sign in

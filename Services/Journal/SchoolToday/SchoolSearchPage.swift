@@ -49,7 +49,7 @@ struct SchoolSearchPage: Page {
 
 extension SchoolSearchPage {
     static let typed = Input.line("q", .tr("Gradebook, teacher or pupil"), maximumLength: 100)
-    /// So many rows are unfolded, in all parts together.
+    /// The maximum number of unfolded rows, in all parts together.
     private static let maximumShown = 30
 
     static func address(_ school: UUID, _ typed: String?) -> String {
@@ -72,7 +72,7 @@ extension SchoolSearchPage {
     private struct Reading: Sendable {
         let school: UUID
         let gradebooks: SchoolGradebooks
-        /// Who answers for them.
+        /// The teachers of the gradebooks, by ID.
         let people: [UUID: PersonRecord]
         let clubs: [GroupRecord]
         let teachers: [PersonRecord]
@@ -88,7 +88,7 @@ extension SchoolSearchPage {
             pupils = try Directory.pupils(ofSchool: school, in: tx)
         }
 
-        /// The parts in which something is found.
+        /// Returns the matching gradebooks, teachers and pupils as titled sections, leaving out empty ones.
         func found(_ query: SchoolQuery, _ visit: Visit) -> [(title: String, rows: [FoundLink])] {
             let all = [
                 (visit.tr("Gradebooks"), books(query, visit)), (visit.tr("Teachers"), staff(query)), (visit.tr("Pupils"), children(query)),
@@ -123,7 +123,7 @@ extension SchoolSearchPage {
             }
         }
 
-        /// A patronymic counts only in a full name: «иванов» does not find every Иванович.
+        /// Returns the matching pupils. A patronymic counts only in a full name: «иванов» does not find every Иванович.
         private func children(_ query: SchoolQuery) -> [FoundLink] {
             pupils.filter { query.fits($0.className) && query.isAll(in: query.words.count > 2 ? $0.name?.full ?? "" : $0.listedName) }.map {
                 FoundLink(

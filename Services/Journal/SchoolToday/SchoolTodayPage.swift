@@ -15,7 +15,7 @@ struct SchoolTodayPage: Page {
 
     struct Marks: Encodable, Sendable, Equatable {
         let heading: String
-        /// Those who have most left to do.
+        /// The teachers with the most unfinished gradebooks.
         let teachers: [TeacherProgress]
         let everybody: String
         let address: String
@@ -29,7 +29,8 @@ struct SchoolTodayPage: Page {
     let now: String
     let schools: LinkRow?
     let search: SchoolSearchForm
-    /// Identity's fragment for whoever sets the school's rules: the second step, changed bank details.
+    /// The address of Identity's fragment with warnings on two-factor sign-in and changed bank details.
+    /// Nil unless the user administers the school.
     let warnings: String?
     let decisions: [HeadDecision]
     let otherDecisions: Part
@@ -134,7 +135,7 @@ extension SchoolTodayPage {
             everybody: visit.tr("Who is behind with the gradebooks"), address: TeachersProgressPage.address(school))
     }
 
-    /// «10:04, идёт 2-й урок.»
+    /// Returns the time and what the school is doing now, such as «10:04, идёт 2-й урок.»
     private static func hour(_ day: SchoolDay, _ visit: Visit) -> String {
         let time = visit.zone.timeOfDay(of: visit.now)
         let held = day.meetings.filter(\.slot.isHeld)

@@ -1,7 +1,8 @@
 import Directory
 import Kernel
 
-/// The paths of an SVG in which the classes of a grade stand side by side, filled from below with a sign for each pupil.
+/// The paths of an SVG in which the classes of a grade stand side by side, filled from below with a sign for each
+/// pupil.
 struct SeatDrawing: Encodable, Sendable, Equatable {
     struct Letter: Encodable, Sendable, Equatable {
         let text: String
@@ -17,12 +18,12 @@ struct SeatDrawing: Encodable, Sendable, Equatable {
     private(set) var crosses = ""
     private(set) var letters: [Letter] = []
 
-    /// A larger class gets more columns instead.
+    /// The maximum number of rows in the drawing; a larger class gets more columns instead.
     private static let maximumRows = 18
-    /// In pixels.
+    /// The width of a column, the height of a row, the gap between classes and the caption's height, in pixels.
     private static let (column, row, gap, caption) = (8, 9, 3, 18)
 
-    /// - Parameter largest: the pupils of the school's largest class, so that all grades are drawn alike.
+    /// - Parameter largest: the size of the school's largest class, so that all grades are drawn to one scale.
     init(_ classes: [ClassPresence], largest: Int) {
         let columns = max(2, (largest + Self.maximumRows - 1) / Self.maximumRows)
         let floor = (largest + columns - 1) / columns * Self.row

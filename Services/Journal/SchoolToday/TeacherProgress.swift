@@ -9,7 +9,7 @@ struct TeacherProgress: Encodable, Sendable, Equatable {
     let subjects: String
     let done: Int
     let all: Int
-    /// «2 из 12».
+    /// `done` and `all` in words: «2 из 12».
     let share: String
     /// The progress of each gradebook, the complete ones first.
     let squares: [String]
@@ -17,10 +17,10 @@ struct TeacherProgress: Encodable, Sendable, Equatable {
     let missing: String?
     let address: String
 
-    /// A teacher of a primary class has a dozen subjects; so many are named, those with most lessons.
+    /// How many subjects are named, those with the most lessons first; a primary teacher has a dozen.
     private static let maximumSubjects = 2
 
-    /// Those who owe period marks or have set them, the one with the most unfinished gradebooks first.
+    /// Returns the progress of each teacher whose period marks are expected, most unfinished gradebooks first.
     static func all(_ gradebooks: SchoolGradebooks, _ people: [UUID: PersonRecord], of school: UUID, _ visit: Visit) -> [TeacherProgress] {
         let awaited = gradebooks.all.filter(\.progress.isAwaited)
         return people.values.compactMap { teacher -> (order: (Int, String), row: TeacherProgress)? in

@@ -4,15 +4,16 @@ import Kernel
 import Postgres
 import Web
 
-/// The page of ``KeepingReport``: who is behind with his gradebooks, and the press that reminds him. With `teacher`, about him alone.
+/// The page of ``KeepingReport``: the teachers who are behind with their gradebooks, with buttons to remind them.
+/// With `teacher` in the query, it shows that teacher alone.
 struct TeachersProgressPage: Page {
     struct Late: Encodable, Sendable, Equatable {
         let name: String
         let address: String
         let gaps: [ReportLink]
-        /// When he was reminded, while that stands.
+        /// When the teacher was reminded; nil unless that reminder is still open.
         let reminded: String?
-        /// Where the press goes; nil while a reminder stands.
+        /// The address that sends a reminder; nil while one is open.
         let reminder: String?
     }
 
@@ -26,19 +27,19 @@ struct TeachersProgressPage: Page {
     let section = "reports"
     let report: ReportView
     let saved: String?
-    /// How many are behind.
+    /// A sentence on how many teachers are behind.
     let standing: String?
     let late: FoldedList<Late>?
-    /// Reminds all of them who are not reminded yet.
+    /// The button that reminds all late teachers who have no open reminder.
     let everybody: Press?
     let summary: String?
     let timetable: String?
-    /// Whether the reader has the pages of the whole school.
+    /// Whether the user is a head, who may open the pages of the whole school.
     let isHead: Bool
     /// Whether the period is closed for all these classes.
     let isClosed: Bool
     let periods: String
-    /// These are for programs: the report's tables say the same.
+    /// This and the following properties are for JSON clients; on the page the report's tables show the same.
     let back: String
     let search: SchoolSearchForm
     let teachers: FoldedList<TeacherProgress>?
@@ -118,7 +119,7 @@ extension TeachersProgressPage {
         timetable = Routes.address("/journal/timetable", query: ["of": TimetableChoice.teacher(teacher.id).text, "school": school])
     }
 
-    /// The one who has most to do first.
+    /// Returns a row for each teacher who is behind, the one with the most left to do first.
     private static func late(_ read: Reading, _ visit: Visit) -> [Late] {
         let named = read.late.compactMap { id, due in read.people[id].map { (person: $0, due: due) } }
         return named.sorted { ($1.due.total, $0.person.name.full) < ($0.due.total, $1.person.name.full) }.map { person, due in

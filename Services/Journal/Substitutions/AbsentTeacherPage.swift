@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A teacher does not come for some days: his lessons, each with who could take it.
+/// The page that lists an absent teacher's lessons, each with its possible substitutes.
 struct AbsentTeacherPage: Page {
     /// A titled group of choices for a lesson: free teachers, joining another group, or cancelling.
     struct Shelf: Encodable, Sendable, Equatable {
@@ -17,7 +17,7 @@ struct AbsentTeacherPage: Page {
         let time: String
         let who: String
         let what: String
-        /// Whose lesson he had taken over, or which substitute does not come either.
+        /// A note on whom the teacher was substituting for, or that his substitute is absent too.
         let note: String?
         let field: String
         let wasField: String
@@ -26,7 +26,7 @@ struct AbsentTeacherPage: Page {
         let first: [Field.Choice]
         let shelves: [Shelf]
         let wrong: String?
-        /// Where everything else about the lesson is changed.
+        /// The address of the lesson's own page, where anything else about it is changed.
         let address: String
         let isOpen: Bool
     }
@@ -37,7 +37,7 @@ struct AbsentTeacherPage: Page {
         let rows: [Row]
         /// How many of its lessons nobody has decided about.
         var open: String?
-        /// The days that are over, and those after the next three, are folded.
+        /// Whether the day is unfolded. In a longer absence, past days and those after the next three are folded.
         var isShown = true
     }
 
@@ -51,7 +51,7 @@ struct AbsentTeacherPage: Page {
     let parts: [DayPart]
     let isEmpty: Bool
     let address: String
-    /// From which day on he is there again.
+    /// The field for the day on which the teacher returns.
     let returning: Field
     let back: String
     let saved: String?
@@ -126,7 +126,8 @@ extension AbsentTeacherPage {
         return all.map { .init($0.text, visit.tr($1), isChosen: $0.text == chosen) }
     }
 
-    /// Whoever is free and teaches the subject first, then everybody else who is free; groups that could learn together; no lesson.
+    /// Returns the groups of choices for a lesson.
+    /// They are: free teachers of the subject, joining another group, its co-teachers, cancelling, other free teachers.
     private static func shelves(
         _ meeting: SchoolTimetable.Meeting, _ usual: LessonChange.Content, _ day: SchoolDay, _ planner: Planner, _ present: Decision,
         _ chosen: String, _ visit: Visit

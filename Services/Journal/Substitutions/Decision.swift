@@ -6,14 +6,14 @@ import Web
 /// What becomes of a lesson whose teacher does not come.
 enum Decision: Sendable, Hashable {
     case none
-    /// Somebody else teaches the same.
+    /// This teacher substitutes, in the same subject.
     case teacher(UUID)
-    /// Those who teach it with him do it without him.
+    /// The lesson's co-teachers hold it without the absent one.
     case others
-    /// The teacher of another group takes both.
+    /// The group joins another group's lesson, which has this ID.
     case together(UUID)
     case cancelled
-    /// Something that only the lesson's own page can say: another hour, another subject.
+    /// A change that only the lesson's own page can make, such as another hour or subject.
     case otherwise
 
     init?(_ text: String) {
@@ -89,13 +89,14 @@ extension SchoolDay {
         }
     }
 
-    /// Who has taken a lesson over from a teacher, if he does not come either.
+    /// Returns the teacher's substitute in a lesson, if that substitute is absent too.
     func absentSubstitute(in meeting: SchoolTimetable.Meeting, for teacher: UUID) -> UUID? {
         guard meeting.slot.isHeld else { return nil }
         return meeting.slot.change?.substitute(of: teacher).flatMap { absent.contains($0) ? $0 : nil }
     }
 
-    /// Adds to the changes of a lesson those of the groups that have joined it: they get its teachers, or are on their own again.
+    /// Returns the changes plus those that follow for groups that have joined the changed lessons.
+    /// Such a group gets the lesson's new teachers, or is on its own again.
     func withJoinedGroups(_ changes: [LessonChange]) -> [LessonChange] {
         changes
             + meetings.flatMap { meeting -> [LessonChange] in

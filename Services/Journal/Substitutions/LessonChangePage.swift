@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// One lesson of one day: another teacher, subject, room or hour, or none at all.
+/// The page that changes one lesson on one day: its teacher, subject, room or hour, or cancels it.
 struct LessonChangePage: Page {
     static let template = "substitutions/lesson"
     let title: String
     let section = "substitutions"
-    /// `Понедельник, 21 декабря, 3-й урок`.
+    /// The lesson's day and number: `Понедельник, 21 декабря, 3-й урок`.
     let when: String
-    /// What the timetable says, where something is otherwise.
+    /// The lesson's subject, teachers and rooms by the timetable; nil unless it has been changed.
     let usual: String?
     let note: ChangeNote?
     let address: String
@@ -22,7 +22,7 @@ struct LessonChangePage: Page {
     let free: LinkRow?
     /// Lessons of the day with which it could change places.
     let swaps: LinkRow?
-    /// What stands in the way, and whether it may.
+    /// The error that no field shows, usually a clash; `mayPass` says whether the user may save despite it.
     let clash: String?
     let mayPass: Bool
     let maySwap: Bool

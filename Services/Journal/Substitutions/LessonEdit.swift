@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What the deputy head's form asks one lesson of one day to be.
+/// The content, time and note that the deputy head's form requests for one lesson on one day.
 struct LessonEdit: Sendable, Equatable {
     let content: LessonChange.Content
     let place: LessonChange.Place
@@ -12,7 +12,7 @@ struct LessonEdit: Sendable, Equatable {
     struct Fields: Inputs {
         let teachers = Input.teachersOfLesson("teacher", .tr("Teacher"))
         let subject = Input.typedSubject
-        /// Several with a comma.
+        /// The rooms, separated by commas.
         let rooms = Input.line("room", .tr("Room"), maximumLength: 500).or("")
         let day = Input.nearDay("day", .tr("Day"))
         let number = Input.numberOfLesson
@@ -23,7 +23,7 @@ struct LessonEdit: Sendable, Equatable {
 
     static let inputs = Fields()
 
-    /// - Parameter present: who teaches the lesson already: he may stay in it, also when he has left the school.
+    /// - Parameter present: the lesson's current teachers, who may stay in it even if they have left the school.
     init(_ reader: FormReader, _ planner: Planner, keeping present: [UUID] = []) throws {
         let inputs = Self.inputs
         var errors = FieldErrors()

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the deputy head decides about single days. Every form may be sent twice: the second time changes nothing.
+/// Handles the deputy head's forms that change lessons of single days. Every form is idempotent.
 struct SubstitutionForms {
     static let absence = AbsentTeacherInputs()
     static let decisions = DecisionInputs()
@@ -45,7 +45,7 @@ struct SubstitutionForms {
         let teacher: UUID
     }
 
-    /// What becomes of each of his lessons.
+    /// Saves the decision about each lesson of an absent teacher.
     func decide(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
         let reader = try await visit.formReader()
@@ -115,7 +115,7 @@ struct SubstitutionForms {
 
     // MARK: - One lesson
 
-    /// The lesson that the path names, with everything around it.
+    /// Returns the lesson that the path names, with the school's planner and all lessons of that day.
     private static func named(
         _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> (planner: Planner, day: SchoolDay, meeting: SchoolTimetable.Meeting) {
@@ -186,7 +186,7 @@ struct SubstitutionForms {
         return try Self.back(visit, day)
     }
 
-    /// A lesson that no timetable has.
+    /// Adds a one-off lesson that is not in the timetable.
     func add(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let day = try await database.transaction { tx -> Day in

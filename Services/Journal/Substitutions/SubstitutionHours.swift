@@ -1,12 +1,12 @@
 import Foundation
 import Kernel
 
-/// Who taught how many lessons for somebody else, and how far a plan is behind (LS-13).
+/// The lessons that each teacher taught as a substitute, and what became of those he missed (LS-13).
 struct SubstitutionHours: Sendable, Equatable {
     /// What a teacher did for others.
     struct Given: Sendable, Equatable {
         var substituted = 0
-        /// Two groups at once.
+        /// The number of lessons in which the teacher took a second group along with his own.
         var together = 0
 
         var all: Int { substituted + together }
@@ -17,11 +17,11 @@ struct SubstitutionHours: Sendable, Equatable {
         var substituted = 0
         var together = 0
         var cancelled = 0
-        /// Held in another subject.
+        /// The number of lessons replaced by another subject.
         var otherSubject = 0
 
         var all: Int { substituted + together + cancelled + otherSubject }
-        /// Lessons of his subject that were not held.
+        /// The number of lessons of the teacher's subject that were not held, by which its plan is behind.
         var short: Int { cancelled + otherSubject }
     }
 
@@ -42,7 +42,7 @@ struct SubstitutionHours: Sendable, Equatable {
         }
     }
 
-    /// - Parameter changes: those of the lessons that count; of classes that learn together each has one.
+    /// - Parameter changes: the changes to count. A lesson that classes share has one per class and counts once.
     init(_ changes: [LessonChange]) {
         struct Hour: Hashable {
             let place: LessonChange.Place

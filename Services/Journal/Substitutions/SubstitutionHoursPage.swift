@@ -37,13 +37,13 @@ struct SubstitutionHoursPage: Page {
     let months: Pager
     let given: [Given]
     let hasGiven: Bool
-    /// Of all teachers, where there are several.
+    /// The totals of all teachers; nil unless there are several.
     let givenAll: Given?
     let missed: [Missed]
     let hasMissed: Bool
     let missedAll: Missed?
     let back: String
-    /// The same for a spreadsheet.
+    /// The address of the same figures as an XLSX file.
     let sheet: String
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -5,7 +5,7 @@ import Web
 /// Which teacher does not come, and when.
 struct AbsentTeacherInputs: Inputs {
     let teacher = Input.identifier("teacher", .tr("Who does not come")).explained(.tr("Choose the teacher."))
-    /// One day is the usual case, and needs one field.
+    /// The days of absence. The last day may be left empty for a single day, the usual case.
     let days = PeriodInput(
         .nearDay("from", .tr("First day")), .nearDay("until", .tr("Last day"), hint: .tr("Nothing means one day.")),
         maximumDays: AbsentTeacherReading.longest, mayBeOneDay: true, error: .tr("Not before the first day, and within two months."))
@@ -25,8 +25,8 @@ struct DecisionInputs: Inputs {
 /// The form that changes one lesson on one day.
 struct ChangedLessonInputs: Inputs {
     let edit = LessonEdit.inputs
-    /// The lesson of the group with which it learns together.
+    /// The ID of the other group's lesson that this one joins.
     let together = Input.identifier("together", .tr("Together with a group")).optional
-    /// It changes places with what stands at its new hour.
+    /// Whether to swap with the lesson that is at the new hour.
     let swap = Input.yesWhenSent("swap")
 }

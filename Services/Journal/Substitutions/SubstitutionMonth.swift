@@ -6,9 +6,9 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// The hours of a school's month, teachers in the order of their names (LS-13).
+/// A school's substitution hours in one month, with the teachers sorted by name (LS-13).
 struct SubstitutionMonth: Sendable {
-    /// Any day of it.
+    /// Any day of the month to show.
     static let month = Input.day("month")
 
     let first: Day
@@ -38,8 +38,8 @@ struct SubstitutionMonth: Sendable {
         missed = sorted(hours.missed)
     }
 
-    /// Takes substitutes out of the lessons of days on which they were absent themselves, unless the lesson is recorded. A lesson that
-    /// is left without a substitute is undecided, and counts for nobody.
+    /// Takes substitutes out of the lessons of days on which they were absent themselves, unless the lesson is
+    /// recorded. A lesson that is left without a substitute is undecided, and counts for nobody.
     private static func withoutAbsentSubstitutes(
         _ changes: [LessonChange], _ school: UUID, in transaction: borrowing Transaction
     ) throws -> [LessonChange] {
@@ -59,7 +59,7 @@ struct SubstitutionMonth: Sendable {
         }
     }
 
-    /// For whoever pays the hours.
+    /// Downloads the month's hours as an XLSX file, for payroll.
     static func sheet(_ visit: Visit, _ database: Database) async throws -> Answer {
         let month = try await database.read { try SubstitutionMonth(visit, in: $0) }
         let facts: [(String, Spreadsheet.Cell)] = [

@@ -4,13 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The changed lessons of a school on one day: the list that hangs in the hall (LS-13), and where the deputy head changes it.
+/// The changed lessons of a school on one day: the list that hangs in the hall (LS-13), and where the deputy head
+/// changes it.
 struct SubstitutionsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let time: String
         let who: String
-        /// What the timetable says; empty for an additional lesson.
+        /// The subject, teachers and rooms by the timetable; empty for an additional lesson.
         let usual: String
         let held: String
         let note: String
@@ -66,7 +67,7 @@ struct SubstitutionsPage: Page {
 extension SubstitutionsPage {
     struct Query: Inputs {
         let day = Input.day("day")
-        /// Whose lessons are offered to be changed.
+        /// The class whose lessons are listed for changing.
         let schoolClass = Input.identifier("class")
         /// At which hour a lesson is to be added.
         let number = Input.numberOfLesson

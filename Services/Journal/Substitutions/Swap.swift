@@ -1,16 +1,18 @@
 import Foundation
 import Kernel
 
-/// Two hours change places: whoever learns at the second comes to the first, and everything about his lesson but its hour stays.
+/// The effect of swapping a lesson with the same pupils' lessons at another hour. Only their hours change.
 struct Swap: Sendable, Equatable {
-    /// What is held at the second hour by the same pupils.
+    /// The lessons that the same pupils have at the target hour.
     let others: [SchoolTimetable.Meeting]
-    /// Who or what would be in two places then.
+    /// The clashes of teachers, rooms or pupils that the swap would cause.
     let clashes: [SchoolDay.Clash]
 
+    /// Computes the swap of `meeting` to lesson `number` of the day `target`.
+    ///
     /// - Parameters:
-    ///   - content: what the first lesson is to be at the second hour.
-    ///   - own: the first lesson itself.
+    ///   - content: the lesson's subject, teachers and rooms at the new hour.
+    ///   - own: the IDs of the lesson itself, which is no clash.
     init(
         _ meeting: SchoolTimetable.Meeting, of day: SchoolDay, to number: Int, of target: SchoolDay, _ content: LessonChange.Content,
         own: Set<UUID>
@@ -34,8 +36,7 @@ extension SchoolDay {
         return timetable.bells.keys.filter { number in first.map { timetable.bell(number, of: $0, on: day) != nil } ?? true }.sorted()
     }
 
-    /// Where else on this day a lesson could be: the hours at which nobody and nothing is in its way, and those whose lessons could come
-    /// here instead.
+    /// Returns the day's other hours that a lesson could move to without a clash: free ones, and ones to swap with.
     func otherHours(
         for meeting: SchoolTimetable.Meeting
     ) -> (free: [Int], swaps: [(number: Int, others: [SchoolTimetable.Meeting])]) {
