@@ -3,12 +3,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A work that a whole class writes at once and for long: planned for a lesson, or written in one (JR-12).
+/// A major test that a whole class writes together, either planned for a lesson or recorded in one (JR-12).
 struct ControlWork: Sendable, Equatable {
     let key: LessonKey
     let subject: String
     var title: String
-    /// Why it stands there against a norm.
+    /// The reason given for planning the test against a norm.
     let reason: String?
     /// Who planned it; nil for one that was written without a plan.
     let by: String?
@@ -18,7 +18,7 @@ struct ControlWork: Sendable, Equatable {
 
     static func id(_ key: LessonKey) -> UUID { .derived(from: key.lessonID, "control work") }
 
-    /// What is planned at a school within days.
+    /// Returns the control works planned at a school between two days.
     static func planned(at school: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
         try transaction.records(
             """
@@ -28,13 +28,14 @@ struct ControlWork: Sendable, Equatable {
         ) { try ControlWork(row: $0) }
     }
 
-    /// Whether it is planned for a lesson as it is announced to a class: for all of it, or for the group that learns there.
+    /// Whether it is planned for a lesson as it is announced to a class: for all of it, or for the group that learns
+    /// there.
     func isPlanned(for lesson: LessonSlot, of schoolClass: UUID, on day: Day) -> Bool {
         guard (key.day, key.number, subject) == (day, lesson.number, lesson.subject) else { return false }
         return key.groupID.map { $0 == lesson.groupID } ?? (key.classID == schoolClass)
     }
 
-    /// What is planned for a lesson: by whoever teaches the group, or for all groups of the class.
+    /// Returns the title of the control work planned for a lesson: the group's own, or else the whole class's.
     static func planned(for key: LessonKey, _ subject: String, in transaction: borrowing Transaction) throws -> String? {
         try transaction.first(
             """
@@ -50,14 +51,15 @@ struct ControlWork: Sendable, Equatable {
         (key.day, key.number, subject) == (day, slot.number, slot.subject) && (key.groupID == nil || key.groupID == slot.part?.id)
     }
 
-    /// Whether those who write it may have to write another one, planned for a lesson: two groups of a subject have nobody in common.
+    /// Whether this work's pupils may also have to write one planned for another lesson.
+    /// Two groups of one subject have no pupils in common.
     func concerns(_ other: LessonKey, _ subject: String) -> Bool {
         key != other && (self.subject != subject || key.groupID == nil || other.groupID == nil || key.groupID == other.groupID)
     }
 }
 
 extension ControlWork {
-    /// Reads the lesson, the subject and the title; only the table of planned works has the other two.
+    /// Reads the lesson, subject and title from a row. `reason` and `by` are passed in: only planned works have them.
     init(row: DatabaseRow, reason: String? = nil, by: String? = nil) throws {
         let key = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"])
         try self.init(key: key, subject: row["subject"], title: row["title"], reason: reason, by: by)

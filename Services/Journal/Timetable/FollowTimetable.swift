@@ -3,8 +3,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Every class is a group, and whoever the timetable names teaches it: a teacher may write in his classes as soon as the timetable
-/// is there, and no longer than it names him. Before a school year begins he is named by its first day.
+/// Updates the teachers of a school's groups from its timetable, after making sure that every class is a group.
+///
+/// A teacher may write in a class's gradebook exactly as long as the timetable names him.
+/// Before a school year begins, the timetable of its first day counts.
 struct FollowTimetable {
     let school: UUID
 

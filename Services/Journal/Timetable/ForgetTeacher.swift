@@ -1,7 +1,7 @@
 import Foundation
 import Postgres
 
-/// Takes a teacher's name out of what is kept beside the timetable.
+/// Erases a teacher's name from the saved name mappings of imports and from the stored copies of published days.
 enum ForgetTeacher {
     static func run(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from timetable_name where kind = 'teacher' and lower(meaning) = \(person.uuidString.lowercased())")

@@ -2,15 +2,16 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Where a lesson stands: class, day and number. Its identifier follows from them, in the timetable and in the gradebook.
+/// Where a lesson stands: class, day and number.
+/// Its identifier follows from them, in the timetable and in the gradebook.
 struct LessonKey: Sendable, Hashable {
-    /// The class in whose journal it stands.
+    /// The ID of the class whose gradebook holds the lesson.
     let classID: UUID
     let day: Day
     let number: Int
-    /// Who learns, where it is not the whole class.
+    /// The ID of the group that has the lesson; nil for the whole class.
     var groupID: UUID?
-    /// Its identifier, where it is not held in its own place.
+    /// The lesson's ID where it does not follow from the day and number, as for a moved lesson.
     var ownID: UUID?
 
     var lessonID: UUID { ownID ?? .derived(from: groupID ?? classID, "lesson \(day)/\(number)") }

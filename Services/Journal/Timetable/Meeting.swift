@@ -2,7 +2,8 @@ import Foundation
 import Kernel
 
 extension SchoolTimetable {
-    /// A lesson as its teacher has it: with everybody who learns there, once however many classes they come from (LS-5).
+    /// A lesson as its teacher has it: with everybody who learns there, once however many classes they come from
+    /// (LS-5).
     struct Meeting: Sendable, Equatable {
         struct Lesson: Sendable, Equatable {
             let key: LessonKey
@@ -10,7 +11,7 @@ extension SchoolTimetable {
         }
 
         var classes: [UUID]
-        /// One for each class, or one for all of them.
+        /// The lessons that are held together: one per class, or a single one if the classes form one group.
         private(set) var lessons: [Lesson]
 
         init(_ slot: Slot, of schoolClass: UUID, on day: Day) {
@@ -34,12 +35,14 @@ extension SchoolTimetable {
         let subject: String
         let rooms: [String]
         let teachers: [UUID]
-        /// Who learns, where nobody else can.
+        /// The title or ID of the group, which keeps different groups from being merged; nil for classes with a
+        /// teacher.
         let group: String?
         let isHeld: Bool
     }
 
-    /// The school's lessons of a day in the order in which they begin, one for each group. Cancelled and moved ones are included.
+    /// The school's lessons of a day in the order in which they begin, one for each group.
+    /// Cancelled and moved ones are included.
     ///
     /// - Parameter order: the classes of the school.
     func meetings(on day: Day, order: [UUID]) -> [Meeting] {

@@ -2,10 +2,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// In which groups of their classes pupils learn, day by day: a class divided for English has two lessons at one hour, and each pupil has
-/// one of them.
+/// In which groups of their classes pupils learn, day by day: a class divided for English has two lessons at one hour,
+/// and each pupil has one of them.
 struct OwnGroups: Sendable {
-    /// By pupil.
+    /// The group memberships, by pupil ID.
     private let stays: [UUID: [GroupPeople.Learner]]
 
     init(_ stays: [GroupPeople.Learner]) { self.stays = Dictionary(grouping: stays, by: \.personID) }
@@ -21,10 +21,10 @@ struct OwnGroups: Sendable {
 
     func stays(of pupil: UUID) -> [GroupPeople.Learner] { stays[pupil] ?? [] }
 
-    /// Whether a pupil learns with a part of his class on a day; nil is the whole class.
+    /// Whether a pupil attends a group's lessons on a day; a nil `part` is the whole class.
     ///
-    /// Who has no place yet in a class divided for a subject has the lessons of all its groups: better too much than a free hour that is
-    /// none.
+    /// A pupil who is in no group of a divided subject yet gets the lessons of all its groups: an extra lesson is
+    /// better than a false free hour.
     func learns(
         _ pupil: UUID, in part: SchoolTimetable.Part?, _ subject: String, of schoolClass: UUID, on day: Day, by timetable: SchoolTimetable
     ) -> Bool {
@@ -34,7 +34,7 @@ struct OwnGroups: Sendable {
         return isIn(part) || !timetable.parts(of: schoolClass, learning: subject, on: day).contains(where: isIn)
     }
 
-    /// What of his class's lessons a pupil has on a day.
+    /// Returns the lessons among `slots` that a pupil attends: those of the whole class and of his own groups.
     func own(
         _ slots: [SchoolTimetable.Slot], of pupil: UUID, in schoolClass: UUID, on day: Day, by timetable: SchoolTimetable
     ) -> [SchoolTimetable.Slot] {

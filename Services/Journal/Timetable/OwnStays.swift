@@ -12,7 +12,7 @@ struct OwnStays: Sendable {
         let isClosed: Bool
     }
 
-    /// By the titles of the groups.
+    /// The pupil's memberships, sorted by the groups' titles.
     private let stays: [Stay]
 
     init(of pupil: UUID, in transaction: borrowing Transaction) throws {

@@ -3,7 +3,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The initials and surnames of the teachers whom a timetable names. Few pages show them, so they are read apart from it.
+/// The initials and surnames of the teachers whom a timetable names.
+/// Few pages show them, so they are read apart from it.
 struct TeacherNames: Sendable {
     let byID: [UUID: String]
 

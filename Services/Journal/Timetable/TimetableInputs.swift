@@ -5,7 +5,7 @@ import Web
 // The kinds of input that name days, lessons and subjects of a timetable.
 
 extension Input<Day> {
-    /// A day at most 400 days from today: a slip of the finger moves nobody to another century.
+    /// Returns an input for a day at most 400 days from today, which catches a mistyped year.
     static func nearDay(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
         day(name, label, hint: hint).within(days: -400...400).explained(.tr("A day of this school year or the next."))
     }
@@ -25,7 +25,7 @@ extension Input<String> {
 }
 
 extension Input<[UUID]> {
-    /// Those who teach a lesson together are one choice: their identifiers with commas between them.
+    /// Returns an input for a lesson's teachers, sent as one value of comma-separated IDs.
     static func teachersOfLesson(_ name: String, _ label: Phrase) -> Input {
         Input<String>.line(name, label, maximumLength: 1000).converted(
             .tr("Choose the teacher."),
@@ -61,9 +61,9 @@ extension Input<Bool> {
     static func yesWhenSent(_ name: String, value: String = "yes") -> Input { choice(name, among: [(value, true, nil)]).or(false) }
 }
 
-/// Who gets a new lesson, on one day or every week.
+/// The fields that choose the class or group of a new lesson, one-off or weekly.
 struct AddedLessonInputs: Inputs {
-    /// For `Form.newID`.
+    /// The form's idempotency token, from which `Form.newID` derives the lesson's ID.
     let token = Input.identifier("id").optional
     let group = Input.identifier("group", .tr("Who learns"))
 }

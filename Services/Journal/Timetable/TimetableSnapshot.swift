@@ -6,18 +6,19 @@ import Synchronization
 
 /// A school's timetable, calendar, bells and hours of clubs, cached in the process.
 ///
-/// Every use first reads the school's stamp, which `stamp_timetable.sql` changes in the transaction that changes a source. So a snapshot is
-/// never stale, a transaction sees its own changes, and copies of the service agree. It holds no names and no pupils.
+/// Every use first reads the school's stamp, which `stamp_timetable.sql` changes in the transaction that changes a
+/// source. So a snapshot is never stale, a transaction sees its own changes, and copies of the service agree. It holds
+/// no names and no pupils.
 ///
 /// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {
-    /// Those that have ended too, in the order of the week.
+    /// All timetable lines of the school, ended ones included, sorted by weekday and number.
     let lines: [TimetableLine]
     let clubs: ClubTimetable
     private let whole: SchoolTimetable
-    /// By class or group: its own lessons and those of its parts.
+    /// The timetable of each class or group, with the lessons of its subgroups, by its ID.
     private let narrowed: [UUID: SchoolTimetable]
-    /// Of a class without lessons.
+    /// The timetable that is returned for a class without lessons.
     private let empty: SchoolTimetable
 
     var calendar: SchoolCalendar { whole.calendar }
@@ -26,7 +27,7 @@ final class TimetableSnapshot: Sendable {
     /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.
     func timetable(only: UUID? = nil) -> SchoolTimetable { only.map { narrowed[$0] ?? empty } ?? whole }
 
-    /// Reads the tables, whatever is cached.
+    /// Reads a snapshot from the database, bypassing the cache.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
         try TimetableSnapshot(school: school, in: transaction)
     }
@@ -68,23 +69,23 @@ final class TimetableSnapshot: Sendable {
 
 extension TimetableSnapshot {
     private struct Stamp: Sendable, Equatable {
-        /// In order; none for a school that never had a timetable.
+        /// The IDs of the school's rows in `timetable_stamp`, sorted; empty if it never had a timetable.
         var ids: [UUID] = []
         /// The server's date, by which a term that is too long is cut.
         var today: Day?
     }
 
-    /// How many schools are cached. One of a thousand pupils takes one or two megabytes.
+    /// The maximum number of cached schools. A school of a thousand pupils takes one or two megabytes.
     private static let capacity = 200
     private static let cache = Mutex<[UUID: (stamp: Stamp, snapshot: TimetableSnapshot)]>([:])
 
-    /// One statement while nothing has changed.
+    /// Returns a school's snapshot. While the cached one is current, this costs one SQL statement.
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
         let stamps = try stamps(where: "school_id = \(school)", in: transaction)
         return try snapshot(of: school, stamps[school] ?? Stamp(), in: transaction)
     }
 
-    /// The same of several schools, also in one statement.
+    /// Returns the snapshots of several schools, whose stamps are checked in one SQL statement.
     static func of(schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [UUID: TimetableSnapshot] {
         guard let first = schools.first else { return [:] }
         let condition: SQL = schools.count == 1 ? "school_id = \(first)" : "school_id = any(\(schools.sorted()))"

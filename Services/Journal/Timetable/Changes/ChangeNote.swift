@@ -4,11 +4,11 @@ import Web
 
 /// What families, pupils and teachers read about a changed lesson.
 struct ChangeNote: Encodable, Sendable, Equatable {
-    /// The subject that it takes the place of, to be struck out.
+    /// The replaced subject, which is shown struck out.
     let instead: String?
     /// Whether the lesson itself is struck out.
     let isOff: Bool
-    /// `замена`, `отменён`, `перенесён на 23 декабря, 5-й урок`.
+    /// The change in words: `замена`, `отменён`, `перенесён на 23 декабря, 5-й урок`.
     let words: String
 }
 

@@ -19,22 +19,23 @@ struct LessonChange: Sendable, Equatable {
         case cancelled, added, joined, otherSubject, replaced, moved, otherRoom
     }
 
-    /// The lesson as the timetable knows it; of an added one its own.
+    /// The lesson's ID by the timetable; an added lesson has an ID of its own.
     let lesson: UUID
-    /// Who learns: of a whole class its own identifier.
+    /// The ID of the group that has the lesson; for a whole class, the class's ID.
     let group: UUID
-    /// Where the timetable has it; nil for a lesson that was added.
+    /// The day and number by the timetable; nil for a lesson that was added.
     let home: Place?
     var held: Place
     var isCancelled = false
-    /// What the timetable said; nil for a lesson that was added.
+    /// The subject, teachers and rooms by the timetable; nil for a lesson that was added.
     let was: Content?
     var now: Content
     /// The lesson whose teacher takes both groups.
     var joined: UUID?
     var remark: String?
 
-    /// The identifier under which it is recorded. Another subject gets a new one, so that the original keeps its topic and homework.
+    /// The identifier under which it is recorded.
+    /// Another subject gets a new one, so that the original keeps its topic and homework.
     var heldID: UUID {
         guard let was, was.subject != now.subject else { return lesson }
         return .derived(from: lesson, "instead \(now.subject)")
@@ -53,7 +54,7 @@ struct LessonChange: Sendable, Equatable {
     /// Whether there is no difference to store: the lesson is as in the timetable, or was added and then cancelled.
     var isNothing: Bool { home == nil ? isCancelled : !isCancelled && held == home && was == now && joined == nil && remark == nil }
 
-    /// As in the timetable.
+    /// Resets the lesson to what the timetable says; an added lesson is cancelled.
     mutating func restore() {
         guard let home, let was else {
             isCancelled = true
@@ -93,7 +94,7 @@ extension LessonChange: Record {
             "\(columns) where \(condition) order by held_on, held_number, lesson_id", as: LessonChange.self)
     }
 
-    /// Reads all of a school, for `TimetableSnapshot` alone.
+    /// Reads all lesson changes of a school. Only `TimetableSnapshot` should call it.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> [LessonChange] {
         try rows("school_id = \(school)", in: transaction)
     }

@@ -2,8 +2,8 @@ import Kernel
 import Web
 
 extension Planner {
-    /// Asks once about a probable slip in the subject of a lesson. Clashes are asked about second, so whoever saves in spite of one has
-    /// settled the spelling.
+    /// Asks the user once to confirm a subject that looks misspelled.
+    /// Clashes are asked about afterwards, so a form that overrides a clash skips this check.
     func checkSpelling(ofSubject subject: String, on day: Day, _ reader: FormReader) throws {
         guard !reader.has(Input.anyway) else { return }
         try reader.visit.checkSpelling(ofSubject: subject, in: reader.form, among: subjects(inYearWith: day))

@@ -12,7 +12,7 @@ struct Planner: Sendable {
     let classes: [ClassRecord]
     /// Who may teach, by surname.
     let staff: [PersonRecord]
-    /// Whom the timetable names, of those who work at the school still.
+    /// The teachers in the timetable who still work at the school.
     private let named: Set<UUID>
     private let names: [UUID: String]
 
@@ -40,7 +40,7 @@ struct Planner: Sendable {
 
     func subjects(inYearWith day: Day) -> [String] { Set(timetable.lines(inYearWith: day).map(\.subject)).sorted() }
 
-    /// Whether a group can be given a lesson: it is of the school, and no class that has ended.
+    /// Whether a group can be given a lesson: it belongs to the school and is not a class that has ended.
     func mayLearn(_ group: GroupRecord) -> Bool {
         group.schoolID == school && (group.kind != .wholeClass || classes.contains { $0.id == group.id })
     }
@@ -50,18 +50,18 @@ struct Planner: Sendable {
 
     func name(_ teacher: UUID) -> String { names[teacher] ?? "…" }
 
-    /// `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
+    /// Returns the classes and group of a lesson as text: `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
     func who(_ meeting: SchoolTimetable.Meeting) -> String {
         let homes = classes.filter { meeting.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
         return [homes, meeting.slot.part.flatMap { $0.isWhole ? nil : $0.title }].compactMap(\.self).joined(separator: ", ")
     }
 
-    /// `2 группа, И. П. Громова, 310`.
+    /// Returns a lesson's group, teachers and rooms as text: `2 группа, И. П. Громова, 310`.
     func words(group meeting: SchoolTimetable.Meeting) -> String {
         ([meeting.slot.part?.title ?? ""] + meeting.slot.teachers.map(name) + meeting.slot.rooms).joined(separator: ", ")
     }
 
-    /// `Английский язык, А. П. Ветрова, 214`.
+    /// Returns a lesson's subject, teachers and rooms as text: `Английский язык, А. П. Ветрова, 214`.
     func words(_ content: LessonChange.Content) -> String {
         ([content.subject] + content.teachers.map(name) + content.rooms).joined(separator: ", ")
     }

@@ -32,16 +32,16 @@ struct SchoolDay: Sendable {
 
     let day: Day
     let timetable: SchoolTimetable
-    /// In the order of their numbers, those that are not held too.
+    /// The day's lessons sorted by number, including those cancelled or moved away.
     let meetings: [SchoolTimetable.Meeting]
     /// Teachers who do not come.
     let absent: Set<UUID>
-    /// Who learns in the groups that name their members.
+    /// The pupils of each group whose members are listed individually, by group ID.
     private let members: [UUID: Set<UUID>]
 
-    /// Several days, with as many statements as one.
+    /// Returns a `SchoolDay` for each of several days, with no more SQL statements than one day takes.
     ///
-    /// - Parameter order: the classes of the school.
+    /// - Parameter order: the school's classes, in the order to list their lessons.
     static func of(
         _ timetable: SchoolTimetable, _ days: ClosedRange<Day>, order: [UUID], in transaction: borrowing Transaction
     ) throws -> [SchoolDay] {
@@ -80,7 +80,7 @@ struct SchoolDay: Sendable {
         return first.starts < second.ends && second.starts < first.ends
     }
 
-    /// What a teacher has at the time of a lesson; nil when he is free.
+    /// Returns the lesson that a teacher holds at the time of `hour`; nil when he is free.
     func busy(_ teacher: UUID, at hour: Hour, except own: Set<UUID> = []) -> SchoolTimetable.Meeting? {
         held(at: hour, except: own).first { $0.slot.teachers.contains(teacher) }
     }
@@ -91,9 +91,9 @@ struct SchoolDay: Sendable {
         }
     }
 
-    /// What stands in the way of a lesson.
+    /// Returns the clashes of teachers, rooms and pupils that a proposed lesson would cause.
     ///
-    /// - Parameter own: the lesson itself, and those with which it is held together.
+    /// - Parameter own: the IDs of the lesson itself, and of those with which it is held together.
     func clashes(of proposal: Proposal, except own: Set<UUID>) -> [Clash] {
         held(at: Hour(number: proposal.number, classes: proposal.classes), except: own).flatMap { other -> [Clash] in
             // One teacher, one subject, one room: they sit together.
@@ -111,7 +111,7 @@ struct SchoolDay: Sendable {
         return one.id == two.id || !(members[one.id] ?? []).isDisjoint(with: members[two.id] ?? [])
     }
 
-    /// Other groups of the same classes that learn the same at the same time: two groups may be taken by one teacher.
+    /// Returns the lessons of the class's other groups in the same subject and hour, which this one could join.
     func twins(of meeting: SchoolTimetable.Meeting) -> [SchoolTimetable.Meeting] {
         meetings.filter { other in
             other.slot.isHeld && other.slot.number == meeting.slot.number && other.slot.subject == meeting.slot.subject

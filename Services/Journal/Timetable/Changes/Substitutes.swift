@@ -1,11 +1,11 @@
 import Foundation
 
-/// A lesson may have several teachers, and one of them may be ill: only his place is taken.
+/// Substitution of one teacher: in a lesson with several teachers, only the absent one is replaced.
 extension LessonChange {
     /// Whether a teacher who was to hold the lesson does not.
     func isWithout(_ teacher: UUID) -> Bool { was?.teachers.contains(teacher) == true && (isCancelled || !now.teachers.contains(teacher)) }
 
-    /// Who teaches in his place; nil where nobody does.
+    /// Returns the teacher who replaces `teacher` in this lesson; nil if nobody does.
     func substitute(of teacher: UUID) -> UUID? {
         guard let was else { return nil }
         let missing = was.teachers.filter { !now.teachers.contains($0) }
@@ -13,7 +13,7 @@ extension LessonChange {
         return missing.firstIndex(of: teacher).flatMap { new.indices.contains($0) ? new[$0] : nil }
     }
 
-    /// Somebody takes a teacher's place; nil leaves the lesson to those who teach it with him.
+    /// Replaces a teacher by `other`; nil leaves the lesson to his co-teachers.
     mutating func replace(_ teacher: UUID, by other: UUID?) {
         // Another decision about the whole lesson is taken back; what was said of his colleagues stays.
         if let home, let was, isCancelled || joined != nil || held != home || was.subject != now.subject { restore() }

@@ -20,7 +20,7 @@ enum AscFile {
         let first: Int
         let isDeclared: Bool
         private let length: Int
-        /// By the number of a day, the weekday that its name says.
+        /// The weekday (1 for Monday) of each day number, by the day's name in the file.
         private let named: [Int: Int]
 
         init(_ elements: [String: [[String: String]]]) {
@@ -131,7 +131,7 @@ enum AscFile {
             return found
         }
 
-        /// `0100000000`
+        /// Parses a card's mask of days, such as `0100000000`.
         private static func days(_ mask: String) -> CardDays { (mask.enumerated().filter { $1 == "1" }.map(\.offset), mask.count) }
 
         private static func learners(

@@ -4,9 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the deputy head brings in a timetable that another program has made.
+/// The page where the deputy head imports a timetable that another program has made.
 struct BringTimetablePage: Page {
-    /// What came of the file before.
+    /// The outcome of the previous import, which the page reports.
     struct Query: Inputs {
         let taken = Input.tick("taken", value: "1")
         let left = Input.whole("left", in: 0...1_000_000)
@@ -20,7 +20,7 @@ struct BringTimetablePage: Page {
     let from: Field
     let address: String
     let taken: String?
-    /// How many lessons were for classes that nobody knows.
+    /// A sentence on how many lessons were left out because their class is unknown.
     let left: String?
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {

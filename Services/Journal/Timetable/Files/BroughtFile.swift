@@ -10,9 +10,9 @@ struct BroughtFile: Sendable {
     let timetable: FileTimetable
     let from: Day
 
-    /// The route at which files are brought.
+    /// The route of the import endpoint for timetable files.
     static let door = "/journal/schools/{school}/timetable-files"
-    /// For how many days it is kept.
+    /// For how many days an upload that was not accepted is stored.
     private static let patience = 14
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> BroughtFile? {
@@ -21,7 +21,7 @@ struct BroughtFile: Sendable {
         ) { try BroughtFile(id: id, name: $0["name"], timetable: $0["lessons", as: JSON<FileTimetable>.self].value, from: $0["from_on"]) }
     }
 
-    /// The file as it came. It is kept for a day, and only where its columns are in doubt.
+    /// Returns the uploaded file unparsed. It is stored for a day, and only if its columns are ambiguous.
     static func list(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> BroughtList? {
         try BroughtList.read(id, at: door, school, in: transaction)
     }

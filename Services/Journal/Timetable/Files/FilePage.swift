@@ -6,7 +6,8 @@ import Postgres
 import Tables
 import Web
 
-/// What an uploaded timetable would change (TI-1): names to explain, what does not fit, and the difference class by class.
+/// What an uploaded timetable would change (TI-1): names to explain, what does not fit, and the difference class by
+/// class.
 struct FilePage: Page {
     struct ClassPart: Encodable, Sendable, Equatable {
         let name: String
@@ -19,7 +20,7 @@ struct FilePage: Page {
     struct Fold<Item: Encodable & Sendable>: Encodable, Sendable {
         let first: [Item]
         let rest: [Item]
-        /// What opens the rest; nil where there is none.
+        /// The label of the control that unfolds the rest; nil if there is no rest.
         let opener: String?
 
         init(_ all: [Item], shown: Int, _ visit: Visit) {
@@ -32,10 +33,10 @@ struct FilePage: Page {
     let title: String
     let section = "timetable"
     let detail: String
-    /// Names of the file that nobody has explained.
+    /// The fields that map the file's unknown names to the school's classes, teachers, subjects and groups.
     let names: [Field]
     let hasNames: Bool
-    /// Names that were explained, and may be explained otherwise.
+    /// The fields of the names that the user has mapped already and may remap.
     let explained: [Field]
     let hasExplained: Bool
     let left: [String]
@@ -47,13 +48,13 @@ struct FilePage: Page {
     let parts: [ClassPart]
     let mayTake: Bool
     let isSame: Bool
-    /// That nobody has said which classes are meant.
+    /// Whether no lesson of the file is matched to a class of the school.
     let isNobody: Bool
     let from: Field
     let alarm: String?
     let address: String
     let bring: String
-    /// Where the columns are asked about, while some can be read in two ways.
+    /// The address of the page that asks what ambiguous columns mean; nil if there are none.
     let columns: String?
     let account: AccountView
     let foldedNames: Fold<Field>
@@ -119,7 +120,7 @@ extension FilePage {
 }
 
 extension FileTimetable.Left.Reason {
-    /// What a page says.
+    /// The reason in English, which pages translate.
     var english: String {
         switch self {
         case .noClass: "it names no class"
@@ -135,13 +136,13 @@ extension FileTimetable.Left.Reason {
     }
 }
 
-/// Where somebody says what a name of a file means here.
+/// The form fields that map a name in an imported timetable to a class, teacher, subject or group of the school.
 enum NameFields {
     private static let root = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
     /// What is sent for a name that nobody has explained yet.
     static let unanswered = "?"
-    /// A row for each name: an identifier or a subject; empty for what is left out.
+    /// The field, one per name, with the ID or subject that the name maps to; empty to leave it out.
     static let meaning = Input.storedName("name-{row}").or("")
 
     /// The field for a name. It is called by a hash, because the name may have any characters.

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Tables
 
-/// The lessons of a week as some program or list names them, before anybody has looked who is meant.
+/// A week's lessons as parsed from a file, before its names are matched to the school's classes and teachers.
 struct FileTimetable: Codable, Sendable, Equatable {
     struct Lesson: Codable, Sendable, Hashable {
         /// Where it stands in the file: a line, or the ordinal number of the lesson.
@@ -16,7 +16,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         let subject: String
         let teachers: [String]
         let rooms: [String]
-        /// As ``WeekMask`` writes it.
+        /// The weeks in which the lesson is held, as the text of a ``WeekMask``.
         var weeks = WeekMask.everyWeek.text
     }
 
@@ -38,7 +38,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
     var left: [Left] = []
     /// Whether a list has columns that can be read in two ways. Its account names them.
     var hasDoubts: Bool?
-    /// Nil in files that were stored without one.
+    /// The storage of ``account``; nil in uploads that were stored without one.
     private var keptAccount: CellAccount?
 
     /// What else the file has that is not used, and what was guessed.
@@ -47,10 +47,10 @@ struct FileTimetable: Codable, Sendable, Equatable {
         set { keptAccount = newValue }
     }
 
-    /// A school of a hundred classes has about 5,000.
+    /// The maximum number of lessons in a file. A school of a hundred classes has about 5,000.
     static let maximumLessons = 50_000
 
-    /// The memory that names take. A few bytes of XML can repeat all names of a lesson, so its readers count them.
+    /// Returns the memory that names take. The XML parsers count it, since a few bytes of XML can repeat many names.
     static func bytes(of names: [String]) -> Int { names.reduce(0) { $0 + MemoryLayout<String>.size + $1.utf8.count } }
 
     enum Refused: Error, Equatable {
@@ -59,7 +59,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         case notXML(line: Int)
         case missing(columns: [String])
         case noSolution
-        /// It is no table that can be read, and why.
+        /// The file is not a readable table; carries the reason.
         case foreign(Sentence)
 
         static let tooManyLessons = foreign(Sentence("The file has more lessons than any school's week."))
@@ -67,7 +67,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
 
     static let timesOfBells = Sentence("The times of lessons come from the school's bells.")
 
-    /// Reads whatever was brought: aSc Timetables' XML, an XHSTT archive, Untis' GPU001, a line for each lesson, or the hall's grid.
+    /// Parses a timetable: aSc Timetables' XML, an XHSTT archive, Untis' GPU001, a list of lessons, or a wall grid.
     ///
     /// It blocks its thread; in a request handler use ``read(_:name:columns:bells:)``.
     /// - Parameter columns: what the school calls the columns of a list.
@@ -184,7 +184,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
     static let noGrid = Sentence(
         "No row names classes (5А, 5Б) or days of the week above the lessons, and there are no columns «Класс», «День», «Урок», «Предмет».")
 
-    /// Why there is no lesson, by the commonest fault and its first example.
+    /// A sentence on why the file gave no lessons, from the commonest fault and its first example.
     var whyEmpty: Sentence {
         let faults = Dictionary(grouping: left, by: \.reason).values
         guard let fault = faults.max(by: { ($0.count, $1[0].place) < ($1.count, $0[0].place) })?.first else {
@@ -204,7 +204,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         }
     }
 
-    /// A lesson on the eighth day or at the fifteenth hour cannot be stored; it is named among what is left out.
+    /// Moves the lessons that cannot be stored, with a weekday outside 1–7 or a number outside 0–14, to `left`.
     private mutating func leaveOutWhatFitsNoWeek() {
         func fault(_ lesson: Lesson) -> Left.Reason? {
             !(1...7).contains(lesson.weekday) ? .noDay : !(0...14).contains(lesson.number) ? .noHour : nil
@@ -256,7 +256,7 @@ extension FileTimetable.Left {
 }
 
 extension FileTimetable {
-    /// A class that is named by its grade alone is the whole grade where that has several: `9` beside `9А` and `9Б`.
+    /// Replaces a bare grade by all its lettered classes in the file: `9` becomes `9А` and `9Б`.
     mutating func spreadGrades() {
         let names = Set(lessons.flatMap(\.classes)).compactMap { text in ClassName(text).map { (text: text, name: $0) } }
         let grades = Dictionary(grouping: names.filter { !$0.name.letter.isEmpty }, by: \.name.grade)
@@ -268,7 +268,7 @@ extension FileTimetable {
         for index in lessons.indices { lessons[index].classes = lessons[index].classes.flatMap { whole[$0] ?? [$0] } }
     }
 
-    /// What is held alike in some weeks of a cycle and in its others is one lesson.
+    /// Merges lessons that differ only in their weeks of the cycle into one lesson.
     mutating func joinWeeks() {
         var (known, joined): ([Lesson: Int], [Lesson]) = ([:], [])
         for lesson in lessons {

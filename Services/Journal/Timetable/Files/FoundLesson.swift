@@ -36,7 +36,7 @@ enum LessonHour: Sendable, Hashable {
         }
     }
 
-    /// Grows through a day.
+    /// A sort key that grows through the day: the lesson's number, or the minutes of its start time.
     var order: Int {
         switch self {
         case .numbers(let numbers): numbers.lowerBound
@@ -49,7 +49,8 @@ enum LessonHour: Sendable, Hashable {
 
 /// A lesson of a table whose number and weeks can be told only when the whole file is read.
 struct FoundLesson {
-    /// The number of the lesson that begins at a time by the school's bells, for a class as the file names it and a weekday.
+    /// The number of the lesson that begins at a time by the school's bells, for a class as the file names it and a
+    /// weekday.
     typealias Bells = @Sendable (_ schoolClass: String, _ weekday: Int, _ starts: TimeOfDay) -> Int?
 
     let place: Int
@@ -61,10 +62,10 @@ struct FoundLesson {
     let teachers: [String]
     let rooms: [String]
     var weeks = NamedWeeks.mask(.everyWeek)
-    /// Nil where the file names none.
+    /// The school shift; nil if the file names none.
     var shift: Int?
 
-    /// Whose hour a lesson fills.
+    /// The class, group and time that a lesson occupies, used to find overlaps.
     struct Slot: Hashable {
         let schoolClass: String?
         let group: String?
@@ -78,7 +79,8 @@ struct FoundLesson {
 }
 
 extension FileTimetable {
-    /// Numbers the lessons and adds them. Times go by the school's bells where these have them all, else by their order in a shift.
+    /// Numbers the lessons and adds them.
+    /// Times go by the school's bells where these have them all, else by their order in a shift.
     mutating func add(_ found: [FoundLesson], bells: FoundLesson.Bells) {
         var times: [Int: Set<TimeOfDay>] = [:]
         var hasBells = true

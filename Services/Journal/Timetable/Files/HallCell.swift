@@ -13,7 +13,8 @@ struct HallCell: Sendable, Equatable {
     let parts: [Part]
     /// Whether a bare number of one digit was taken for a room, as in «Музыка 5».
     private(set) var hasGuessedRoom = false
-    /// Whether nothing stands on one side of a slash, as in «Химия/»: the lesson may be one group's or every other week's.
+    /// Whether nothing stands on one side of a slash, as in «Химия/»: the lesson may be one group's or every other
+    /// week's.
     private(set) var hasEmptyHalf = false
 
     /// The subjects in whose names a room, a group or a week may have stayed.
@@ -26,7 +27,7 @@ struct HallCell: Sendable, Equatable {
     /// Whether every part has a word for its subject.
     var hasSubjects: Bool { parts.allSatisfy { $0.subject.contains(where: \.isLetter) } }
 
-    /// For a column that is one group already: a subject in several rooms is one lesson there.
+    /// The parts as read in a column that belongs to one group: there a subject in several rooms is one lesson.
     var undivided: [Part] {
         guard var whole = parts.first, parts.allSatisfy({ ($0.subject, $0.group, $0.weeks) == (whole.subject, nil, whole.weeks) }) else {
             return parts
@@ -38,11 +39,11 @@ struct HallCell: Sendable, Equatable {
         return [whole]
     }
 
-    /// Nil for an hour without a lesson.
+    /// Parses a cell's text; nil for an hour without a lesson.
     ///
     /// - Parameters:
-    ///   - rooms: what other cells say; where there are none, rooms stand behind the subject.
-    ///   - teachers: what other cells say.
+    ///   - rooms: the rooms named in neighbouring cells; if there are none, rooms are looked for after the subject.
+    ///   - teachers: the teachers named in neighbouring cells.
     init?(_ text: String, rooms: [String] = [], teachers: [String] = []) {
         let tokens = Self.tokens(text)
         var (pieces, separator, index, isGuessed) = ([Part()], "", 0, false)
@@ -119,7 +120,8 @@ struct HallCell: Sendable, Equatable {
         tokens(text).split(whereSeparator: separators.contains).map { $0.joined(separator: " ") }.filter { !isBlank($0) }
     }
 
-    /// Gives each subject its own of «Информатика / Технология 204/101», or all the only one.
+    /// Distributes rooms or teachers over a cell's subjects in order, as in «Информатика / Технология 204/101».
+    /// A single one goes to every subject.
     private static func share(_ given: [String], as key: WritableKeyPath<Part, [String]>, among pieces: inout [Part]) {
         let last = pieces.count - 1
         let trailing = pieces.dropLast().allSatisfy { $0[keyPath: key].isEmpty } && pieces[last][keyPath: key].count > 1
@@ -161,7 +163,8 @@ struct HallCell: Sendable, Equatable {
         }
     }
 
-    /// Words, separators, and what stands in brackets as one. The slash of «с/з» separates nothing; a wide gap is a new line.
+    /// Splits a cell into words and separators, with bracketed text as one token.
+    /// The slash of «с/з» separates nothing; a wide gap counts as a new line.
     private static func tokens(_ text: String) -> [String] {
         let letters = Array(text)
         var (tokens, word, blanks): ([String], String, Int) = ([], "", 0)
@@ -191,7 +194,7 @@ struct HallCell: Sendable, Equatable {
         return tokens
     }
 
-    /// «пр.чет» and «яз.12» are a shortened word and its week or room.
+    /// Splits an abbreviation from the week or room that is attached to it, as in «пр.чет» and «яз.12».
     private static func parted(_ word: String) -> [String] {
         guard let stop = word.dropLast().lastIndex(of: ".") else { return [word] }
         let (front, back) = (String(word[...stop]), String(word[stop...].dropFirst()))
@@ -202,7 +205,7 @@ struct HallCell: Sendable, Equatable {
         return [front, back]
     }
 
-    /// What means something only behind a subject: a group such as «фм2», and a surname that has a line to itself.
+    /// Recognizes a token that has a meaning only after a subject: a group such as «фм2», or a surname on its own line.
     private static func markBehindSubject(at index: Int, in tokens: [String], separator: String, of piece: Part) -> Mark? {
         let token = tokens[index]
         let letters = String(token.prefix(while: \.isLowercase))
@@ -215,7 +218,7 @@ struct HallCell: Sendable, Equatable {
         return separator == "\n" && isAlone && piece.teachers.isEmpty && isSurname(token) && !isSubject ? .teacher(token) : nil
     }
 
-    /// What begins at a token and is no word of a subject, and how many tokens it takes.
+    /// Returns the teachers, rooms, groups or weeks that begin at a token, and how many tokens they take.
     private static func marks(at index: Int, in tokens: [String], takesBareRooms: Bool) -> ([Mark], Int)? {
         guard tokens[index].hasPrefix("(") else {
             return mark(Array(tokens[index...].prefix(4)), takesBareRooms: takesBareRooms).map { ([$0], $1) }
@@ -273,7 +276,7 @@ struct HallCell: Sendable, Equatable {
         return isRoomNumber(token) && !counts ? (.room(token), 1) : nil
     }
 
-    /// `5`, `214а`, `2-15`; not `3D`.
+    /// Whether a token looks like a room number: `5`, `214а`, `2-15`, but not `3D`.
     private static func isRoomNumber(_ token: String) -> Bool {
         let rest = token.drop { $0.isNumber || $0 == "-" || $0 == "." }
         return token.first?.isNumber == true && token.count <= 5 && rest.count <= 1 && rest.allSatisfy { $0.isLetter && $0 != "D" }

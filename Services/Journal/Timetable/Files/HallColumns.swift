@@ -52,7 +52,7 @@ struct HallColumns {
         }
     }
 
-    /// Nil for a column without cells of its own.
+    /// Guesses what an untitled column holds from its cells; nil for a column without cells of its own.
     private func content(_ column: Int, rows: Range<Int>, precedesLane: Bool, in grid: HallSheet) -> Content? {
         let filled = rows.filter { !HallCell.isBlank(grid.sheet.rows[$0][column]) }.prefix(200)
         guard !filled.isEmpty else { return nil }

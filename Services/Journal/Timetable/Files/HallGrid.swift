@@ -1,10 +1,11 @@
 import Kernel
 import Tables
 
-/// The grid that hangs in the hall: a column for each class and a block of rows for each day, or a column for each day below a class.
+/// Parses a timetable laid out as a wall chart.
+/// It has a column per class and a block of rows per day, or a column per day below a class.
 ///
-/// Beside each column may stand its rooms, its teachers or its second group, and a lesson may take several rows. A merged cell holds for
-/// all classes and hours that it covers.
+/// Beside each column may stand its rooms, its teachers or its second group, and a lesson may take several rows.
+/// A merged cell holds for all classes and hours that it covers.
 struct HallGrid {
     private(set) var lessons: [FoundLesson] = []
     private(set) var left: [FileTimetable.Left] = []
@@ -15,7 +16,7 @@ struct HallGrid {
     /// The hours that the blocks above have filled.
     private var filled: Set<FoundLesson.Slot> = []
 
-    /// What the side columns say of some rows that are one hour.
+    /// The rows that make up one lesson hour, with the day, class, shift and weeks from their side columns.
     private struct Hour {
         var rows: [Int]
         var hour: LessonHour?
@@ -95,7 +96,8 @@ struct HallGrid {
     private static let shiftedTable = Sentence(
         "Another table begins here, and this column of it is not read. Put its title in one row with its neighbours' titles.")
 
-    /// The rows of a lane down to the title of another table, which stands beside the lessons of its neighbours. The rest is named.
+    /// Returns a lane's rows down to the title of another table that begins in its column.
+    /// The cells from that title on are reported as skipped.
     private func ownRows(of lane: HallHead.Lane, among rows: Range<Int>, _ sides: [Int]) -> Range<Int> {
         guard let side = sides.last(where: { $0 < lane.column }) else { return rows }
         for row in rows where grid.rows[row][side].isEmpty && sides.contains(where: { grid.words(row, $0).hour != nil }) {
@@ -148,7 +150,8 @@ struct HallGrid {
         return hours
     }
 
-    /// The nearest column counts; a number counts before a time.
+    /// Reads a row's hour, day, class, shift and weeks from the side columns.
+    /// The nearest column wins, and a lesson number wins over a time.
     private func sidesOf(_ row: Int, in sides: [Int], _ labels: [Int: HallWords.Label]) -> Hour {
         var found = Hour(rows: [row])
         var hourColumn: Int?
@@ -169,7 +172,7 @@ struct HallGrid {
         return found
     }
 
-    /// The hours of each day: a day may be named beside any of its rows.
+    /// Splits consecutive hours into days. A day's name may stand beside any of its rows.
     private static func runs(_ hours: [Hour]) -> [[Hour]] {
         var runs: [[Hour]] = []
         var (day, last): (Int?, Int?)

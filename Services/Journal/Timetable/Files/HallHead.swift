@@ -1,6 +1,7 @@
 import Tables
 
-/// What the rows above a block of lessons say: classes, days, shifts and weeks, each from its column on, and the names of columns.
+/// What the rows above a block of lessons say: classes, days, shifts and weeks, each from its column on, and the names
+/// of columns.
 struct HallHead {
     /// A column of lessons with the columns that belong to it.
     struct Lane {
@@ -16,7 +17,7 @@ struct HallHead {
 
     private typealias Across<Value> = [(column: Int, value: Value)]
 
-    /// The day of the lessons that name none.
+    /// The weekday for lessons that have no day in their own row or column.
     var day: Int?
     private(set) var labels: [Int: HallWords.Label] = [:]
     /// Columns whose title was not understood.
@@ -29,7 +30,7 @@ struct HallHead {
     private var weeks: Across<NamedWeeks> = []
     private var title: (schoolClass: String, text: String, cell: (row: Int, column: Int)?)?
     private var areLanesDays = false
-    /// What has been said since the last lessons.
+    /// Which kinds of heading have been read since the last block of lessons.
     private var fresh = (classes: false, days: false, title: false)
 
     /// Begins with what the name of the sheet says.
@@ -53,7 +54,7 @@ struct HallHead {
         return (subjects + bare.map { heads[$0] }).sorted()
     }
 
-    /// Whether a row says something about the rows below it, and is no row of lessons.
+    /// Whether a row is a heading for the rows below it, rather than a row of lessons.
     func isHead(_ row: Int, in grid: HallSheet) -> Bool {
         let lanes = columns
         let said = grid.filled(row).map { (column: $0, words: grid.words(row, $0)) }

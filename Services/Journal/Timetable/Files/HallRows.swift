@@ -1,7 +1,8 @@
 import Kernel
 import Tables
 
-/// A grid whose hours run from left to right: a row for each day of a class, or a row for each class with the days above the hours.
+/// A grid whose hours run from left to right: a row for each day of a class, or a row for each class with the days
+/// above the hours.
 struct HallRows {
     private(set) var lessons: [FoundLesson] = []
     private(set) var left: [FileTimetable.Left] = []
@@ -61,7 +62,7 @@ struct HallRows {
         }
     }
 
-    /// The hours of a row that ends in nothing else: numbers from 0 or 1 on, or times.
+    /// Returns the lesson hours of a header row with their columns; nil unless it has times, or numbers from 0 or 1 on.
     private static func hours(_ row: Int, in grid: HallSheet) -> Hours? {
         let hours = grid.filled(row).compactMap { column in grid.words(row, column).hour.map { (column: column, hour: $0) } }
         guard hours.count >= 3, hours[0].column > 0, hours[0].hour.isTime || hours[0].hour.order <= 1,
@@ -89,7 +90,8 @@ struct HallRows {
         return cells.count > 1 && cells.dropFirst().contains { $0.schoolClass != nil }
     }
 
-    /// Rows directly below that have nothing in front of the hours add teachers, rooms or a second group.
+    /// Returns the last row of the lessons that begin in row `first`.
+    /// Rows directly below with nothing before the hours belong to them: they add teachers, rooms or a second group.
     private func lastRow(from first: Int, _ hours: Hours) -> Int {
         var last = first
         while last + 1 < min(grid.rows.count, first + 6), grid.rows[last + 1].number == grid.rows[last].number + 1,
@@ -100,7 +102,8 @@ struct HallRows {
         return last
     }
 
-    /// - Returns: whether any cell has said something.
+    /// Reads the class, day, shift and weeks in a row's titles into `context`.
+    /// - Returns: whether the row had any such title.
     @discardableResult
     private func readTitles(_ row: Int, _ columns: [Int], into context: inout Context) -> Bool {
         let titles = columns.filter { grid.words(row, $0).isTitle || grid.words(row, $0).schoolClass != nil }
@@ -116,7 +119,8 @@ struct HallRows {
         return !titles.isEmpty
     }
 
-    /// - Returns: whether anything stands in front of the row's lessons.
+    /// Reads the cells before a row's lessons into `context`.
+    /// - Returns: whether any of those cells is filled.
     private func readSides(_ row: Int, before first: Int, into context: inout Context) -> Bool {
         let columns = (0..<first).filter { !grid.rows[row][$0].isEmpty }
         for column in columns {

@@ -1,7 +1,7 @@
 import Kernel
 import Tables
 
-/// What a cell of a grid may say about the lessons below it or beside it.
+/// A grid cell parsed as a heading: a column's label, a class, an hour, a day, a shift or weeks.
 struct HallWords {
     /// The name of a column.
     enum Label: Equatable {
@@ -10,7 +10,7 @@ struct HallWords {
     }
 
     private(set) var label: Label?
-    /// Where the cell is a class and no more than a remark: «10 М (медицинский)».
+    /// The class and the remark after it, if the cell has nothing else: «10 М (медицинский)».
     private(set) var schoolClass: (name: String, remark: String)?
     /// The class that a longer title speaks of.
     private(set) var titledClass: String?
@@ -18,9 +18,9 @@ struct HallWords {
     private(set) var day: Int?
     private(set) var shift: Int?
     private(set) var weeks: NamedWeeks?
-    /// Whether it says no more than its day, shift or week.
+    /// Whether the cell has only a day, shift or week, and no other words.
     private(set) var isPlain = false
-    /// Whether it calls itself a timetable.
+    /// Whether the cell contains the word «расписание» (timetable).
     private(set) var isHeading = false
 
     var isTitle: Bool { day != nil || shift != nil || weeks != nil || titledClass != nil }
@@ -75,12 +75,12 @@ struct HallWords {
 
 /// A sheet while it is read as a grid: its cells with what they say, and which of them are used.
 final class HallSheet {
-    /// In bytes.
+    /// The maximum length of a lesson's cell, in bytes.
     static let longestCell = 1000
     static let remark = Sentence("It is a remark beside the name of a class.")
 
     let sheet: Sheet
-    /// With the value of each merged range in all of its cells.
+    /// The sheet's rows, with the value of each merged range copied into all of its cells.
     let rows: [Sheet.Row]
     var account = CellAccount()
     private(set) var used: Set<Sheet.Place> = []
@@ -89,7 +89,8 @@ final class HallSheet {
 
     init(_ sheet: Sheet) { (self.sheet, rows, merges) = (sheet, sheet.spread.rows, sheet.mergesByRow) }
 
-    /// - Parameter row: an index of ``rows``, here and below.
+    /// Returns a cell parsed as a heading; the result is cached.
+    /// - Parameter row: an index of ``rows``, as in the other methods.
     func words(_ row: Int, _ column: Int) -> HallWords {
         let cell = rows[row][column]
         if let words = known[cell] { return words }
@@ -103,7 +104,7 @@ final class HallSheet {
 
     func merge(_ row: Int, _ column: Int) -> Sheet.Merge? { merges[row]?.first { $0.columns.contains(column) } }
 
-    /// Where the value of a cell is written.
+    /// Returns the position that holds a cell's value: the first cell of its merged range, or the cell itself.
     func origin(_ row: Int, _ column: Int) -> Sheet.Place {
         merge(row, column).map { Sheet.Place(row: $0.rows.lowerBound, column: $0.columns.lowerBound) }
             ?? Sheet.Place(row: rows[row].number, column: column)
@@ -111,13 +112,14 @@ final class HallSheet {
 
     func use(_ row: Int, _ column: Int) { used.insert(origin(row, column)) }
 
-    /// Names a cell as not used.
+    /// Reports a cell as skipped, with the reason.
     func skip(_ row: Int, _ column: Int, text: String? = nil, why: Sentence) {
         account.skip(row: rows[row].number, of: sheet.name, cells: [text ?? rows[row][column]], why: why)
         use(row, column)
     }
 
-    /// Whether a cell may hold a lesson. One with an error or an endless text is named as not used; a dash needs no word.
+    /// Whether a cell may hold a lesson.
+    /// An error, an overlong text or a ditto mark is reported as skipped; a dash is ignored silently.
     func isReadable(_ row: Int, _ column: Int) -> Bool {
         let cell = rows[row][column]
         if let fault = Sheet.fault(of: cell) {
@@ -134,7 +136,7 @@ final class HallSheet {
         return false
     }
 
-    /// Says what is taken from a title.
+    /// Adds a note to ``account`` for each day, shift or week that is taken from a title.
     func explain(_ words: HallWords, _ title: String) {
         let title = String(title.prefix(100))
         if words.day != nil { account.guess(Sentence("The day of the week is taken from «%@».", title)) }
@@ -142,7 +144,7 @@ final class HallSheet {
         if words.weeks != nil { account.guess(Sentence("The week is taken from «%@».", title)) }
     }
 
-    /// Says what is guessed about the cell of a lesson.
+    /// Adds a note to ``account`` for each guess that was made in parsing a lesson's cell.
     func explain(_ cell: HallCell, _ text: String, _ row: Int, _ column: Int) {
         if cell.hasGuessedRoom { account.guess(Sentence("The last number of «%@» is read as the room.", text)) }
         if Set(cell.parts.map(\.subject)).count > 1 { account.guess(Sentence("«%@» is read as several subjects.", text)) }
@@ -162,7 +164,7 @@ final class HallSheet {
         }
     }
 
-    /// The account with all cells that nobody has used.
+    /// ``account``, with every cell that the parser did not use reported as skipped.
     var wholeAccount: CellAccount {
         var account = account
         account.skipRest(of: sheet, used: used, why: Sentence("It is neither a lesson nor its class, day or hour."))

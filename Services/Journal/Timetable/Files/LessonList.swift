@@ -87,12 +87,13 @@ enum LessonList {
             .filter { !$0.isEmpty }
     }
 
-    /// `10A G1`, as FET names a part of a class; `7 Б` is a class.
+    /// A class and its optional subgroup, parsed from one name. FET writes a subgroup as `10A G1`; `7 Б` is a class.
     private struct Learners {
         let schoolClass: String
         let part: String?
 
-        /// The names that others may begin with: `ЛД101` beside `ЛД101-П1`. A grade alone has classes, not parts.
+        /// Returns the names that can be the class in a subgroup's name, as `ЛД101` is in `ЛД101-П1`.
+        /// Bare grades are left out: they are divided into classes, not subgroups.
         static func homes(_ cells: [String]) -> Set<String> {
             Set(Set(cells).flatMap(names)).filter { !$0.allSatisfy(\.isNumber) }
         }
@@ -115,7 +116,7 @@ enum LessonList {
 }
 
 extension FileTimetable {
-    /// Two lessons of a class at one hour are those of its parts, whether the list says so or not: the first has «1 группа».
+    /// Gives unnamed lessons of one class at the same hour a subgroup each: «1 группа», «2 группа» and so on.
     mutating func nameParts() {
         struct Hour: Hashable {
             let schoolClass: String

@@ -32,7 +32,7 @@ struct LineWords {
         return "\(visit.format.weekday(monday + weekday - 1)), \(number). \(parts.compactMap(\.self).joined(separator: ", "))"
     }
 
-    /// What changes, class by class; a class that stays as it is is not there.
+    /// Returns the added and ended lessons in words, class by class; unchanged classes are left out.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
         var (added, ended): ([UUID: [String]], [UUID: [String]]) = ([:], [:])
         for (newLine, _) in difference.added.sorted(by: {

@@ -4,24 +4,25 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A file's timetable with its names resolved: the new lines, the groups that they need, and the names that are unknown.
+/// A file's timetable with its names resolved: the new lines, the groups that they need, and the names that are
+/// unknown.
 struct MatchedTimetable: Sendable {
     private(set) var newLines: [ReplaceLines.NewLine] = []
     private(set) var groups: NeededGroups
-    /// Where the pupils of each group come from.
+    /// The classes that each group's pupils come from, by group ID.
     private(set) var homes: [UUID: [UUID]] = [:]
     private struct Taught: Hashable {
         let group: UUID
         let subject: String
     }
 
-    /// Who teaches now, for a file that names nobody.
+    /// The current teachers of each group and subject, used when the file names no teachers at all.
     private var known: [Taught: [UUID]] = [:]
-    /// Names that nobody has explained, each with the number of its lessons.
+    /// The names that could not be resolved, each with the number of its lessons.
     private(set) var unknown: [NameIndex.Name: Int] = [:]
-    /// How many lessons have no class here.
+    /// The number of lessons whose class is unknown.
     var homeless: Int { unknown.filter { $0.key.kind == .schoolClass }.values.reduce(0, +) }
-    /// What was explained before, and could be explained otherwise.
+    /// The file's names that have a saved meaning, which the user may change.
     private(set) var explained: Set<NameIndex.Name> = []
     /// The groups that a name could mean, each with its title.
     private(set) var candidates: [NameIndex.Name: [(String, String)]] = [:]
@@ -77,7 +78,8 @@ struct MatchedTimetable: Sendable {
         }
     }
 
-    /// The group of this title; where the class is divided for the subject already and none is called so, somebody has to say which.
+    /// Returns the ID of the class's group with this title, or of a new one.
+    /// If the class is already divided for the subject under other titles, the name is added to ``unknown``.
     private mutating func group(_ title: String, of schoolClass: UUID, learning subject: String, _ names: NameIndex) -> UUID {
         let own = groups.division(of: schoolClass, for: subject)
         let home = names.classes.first { $0.id == schoolClass }?.name.compact ?? ""

@@ -4,7 +4,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Resolves the names in a timetable file: by the meaning that the school has saved (TI-2), else by an unambiguous match.
+/// Resolves the names in a timetable file: by the meaning that the school has saved (TI-2), else by an unambiguous
+/// match.
 struct NameIndex: Sendable {
     enum Kind: String, Sendable, CaseIterable {
         case schoolClass = "class"
@@ -20,7 +21,7 @@ struct NameIndex: Sendable {
     private(set) var said: [Name: String]
     let classes: [ClassRecord]
     let staff: [PersonRecord]
-    /// What the school learns already.
+    /// The subjects that the school's timetable already has.
     let subjects: Set<String>
     private let people: [String: Set<UUID>]
 
@@ -46,7 +47,7 @@ struct NameIndex: Sendable {
         self.people = people
     }
 
-    /// Whether a name can mean this: a class or a teacher is one of the school's.
+    /// Whether `meaning` is valid for a name: a class or a teacher must belong to the school.
     func can(_ name: Name, mean meaning: String) -> Bool { Self.can(name, mean: meaning, classes, staff) }
 
     private static func can(_ name: Name, mean meaning: String, _ classes: [ClassRecord], _ staff: [PersonRecord]) -> Bool {
@@ -58,14 +59,14 @@ struct NameIndex: Sendable {
         }
     }
 
-    /// `Иванова А. П.` and `иванова ап` are the same.
+    /// Normalizes a name for comparison, so that `Иванова А. П.` equals `иванова ап`.
     private static func plain(_ text: String) -> String { text.foldedWords.joined() }
 
     enum Found<Value: Sendable & Equatable>: Sendable, Equatable {
         case one(Value)
-        /// Nobody has said yet who is meant.
+        /// The name has no saved meaning and no unambiguous match.
         case unknown
-        /// It was said that it is left out.
+        /// The user has chosen to leave the name out.
         case nobody
     }
 

@@ -3,21 +3,22 @@ import Kernel
 /// The weeks of a lesson as a file names them: `10`, «нечётная», «2 неделя».
 enum NamedWeeks: Sendable, Hashable {
     case mask(WeekMask)
-    /// From 1. Only the whole file tells how long the cycle is.
+    /// Week numbers, counted from 1. Only the whole file tells how long the cycle is.
     case numbers(Set<Int>)
 
     private static let ordinals = [
         "i": 1, "ii": 2, "iii": 3, "iv": 4, "первая": 1, "вторая": 2, "третья": 3, "четвертая": 4, "первую": 1, "вторую": 2,
     ]
 
-    /// `2`, `II`, «вторая»: a folded word that counts a week or a shift.
+    /// Parses a folded word that numbers a week or a shift: `2`, `II`, «вторая».
     static func ordinal(_ word: String) -> Int? {
         let ending = word.drop(while: \.isNumber)
         let digits = ["", "я", "ая", "ю", "ую"].contains(ending) ? Int(word.dropLast(ending.count)) : nil
         return ordinals[word] ?? digits.flatMap { (1...8).contains($0) && word.first != "0" ? $0 : nil }
     }
 
-    /// Reads the cells of a column of weeks. `1` is every week, unless other cells count weeks too; what is missing was not understood.
+    /// Parses a column of weeks into a dictionary by cell text, leaving out cells that cannot be parsed.
+    /// `1` means every week, unless other cells have week numbers too.
     static func column(_ cells: some Sequence<String>) -> [String: NamedWeeks] {
         var read: [String: NamedWeeks] = [:]
         for cell in Set(cells) { read[cell] = cell.isEmpty ? .mask(.everyWeek) : WeekMask(cell).map(mask) ?? NamedWeeks(cell: cell) }
@@ -56,7 +57,7 @@ enum NamedWeeks: Sendable, Hashable {
 
     private static let letters = ["a": "10", "а": "10", "b": "01", "б": "01", "все": "1", "обе": "1", "каждая": "1"]
 
-    /// «нечётная», «числитель», «нижняя».
+    /// Returns the mask of odd or even weeks for a word such as «нечётная», «числитель» or «нижняя».
     static func parity(_ word: String) -> WeekMask? {
         if word == "odd" || ["неч", "числ", "верхн"].contains(where: word.hasPrefix) { return WeekMask("10") }
         return ["even", "чет"].contains(word) || ["четн", "знам", "нижн"].contains(where: word.hasPrefix) ? WeekMask("01") : nil

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The parts of classes that a timetable names: those that there are, and new ones.
+/// The subgroups that an imported timetable needs: the existing ones, and those to be created.
 struct NeededGroups: Sendable {
     /// A part of a class that has no group yet.
     struct New: Sendable, Hashable {
@@ -37,8 +37,8 @@ struct NeededGroups: Sendable {
         return group.id
     }
 
-    /// Makes what is new. Whoever is in a group of the same title for another subject is in this one too, until somebody places him
-    /// otherwise.
+    /// Creates the new subgroups.
+    /// Each starts with the pupils of the class's group of the same title in another subject, if there is one.
     func make(school: UUID, from day: Day, in transaction: borrowing Transaction) throws {
         var founded: Set<UUID> = []
         for group in new {

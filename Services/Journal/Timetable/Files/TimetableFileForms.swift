@@ -7,7 +7,7 @@ import Postgres
 import Tables
 import Web
 
-/// Bringing a timetable in: the file, what its names mean, and the decision.
+/// Handles the forms that import a timetable: uploading the file, mapping its names, and accepting it.
 struct TimetableFileForms {
     let database: Database
     let outbox: Outbox
@@ -50,7 +50,7 @@ struct TimetableFileForms {
         return timetable
     }
 
-    /// Asks what stands in the columns of a list.
+    /// Returns the page that asks what the ambiguous columns of an uploaded list mean.
     func columns(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
         let (school, (file, list, question)) = (try visit.uuid("school"), try await doubted(visit))
         return try await question.page(
@@ -79,7 +79,7 @@ struct TimetableFileForms {
         }
     }
 
-    /// A class that the school does not know yet has the usual bells.
+    /// Returns the lookup of a lesson's number by its start time. An unknown class gets the school's usual bells.
     private static func bells(of school: UUID, in transaction: borrowing Transaction) throws -> FoundLesson.Bells {
         let bells = try SchoolBells.of(school: school, in: transaction)
         let classes = Dictionary(try Directory.classes(ofSchool: school, in: transaction).map { ($0.name, $0.id) }) { $1 }
@@ -99,7 +99,7 @@ struct TimetableFileForms {
         }
     }
 
-    /// What names mean is remembered; with `take` the timetable holds.
+    /// Saves the meanings chosen for the file's names and, if `take` was sent, puts the timetable into force.
     func decide(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
         let reader = try await visit.formReader()

@@ -1,8 +1,9 @@
 import Tables
 
-/// Untis' export `GPU001.TXT`: no header, and a line for each hour with lesson number, class, teacher, subject, room, day and period.
+/// Untis' export `GPU001.TXT`: no header, and a line for each hour with lesson number, class, teacher, subject, room,
+/// day and period.
 enum UntisFile {
-    /// Whether most of the first lines look so.
+    /// Whether the sheet is an Untis export, judged by most of its first 20 lines.
     static func isOne(_ sheet: Sheet) -> Bool {
         let first = sheet.rows.prefix(20)
         return first.count { row in [0, 5, 6].allSatisfy { Int(row[$0]) != nil } && row[3].contains(where: \.isLetter) } * 2 > first.count

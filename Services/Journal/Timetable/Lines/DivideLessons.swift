@@ -4,18 +4,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Gives each group of a divided class its own lessons, in place of those that the whole class still has in the subject (LS-1, LS-3).
+/// Gives each group of a divided class its own lessons, in place of those that the whole class still has in the subject
+/// (LS-1, LS-3).
 struct DivideLessons: Sendable {
     /// Who teaches a group, and where.
     struct Teaching: Sendable {
         let teacher: UUID?
-        /// Nil deals the lesson's rooms to the groups in their order.
+        /// The group's room; nil distributes the lesson's rooms among the groups in order.
         let room: String?
     }
 
     let school: UUID
     let subject: String
-    /// In the order of their titles.
+    /// The class's groups for the subject, sorted by title.
     let groups: [GroupRecord]
     /// The undivided lines that still hold.
     let lines: [TimetableLine]
@@ -48,7 +49,8 @@ struct DivideLessons: Sendable {
         earliest = max(today, settled.flatMap(\.self).map { $0 + 1 } ?? today, founded ?? today)
     }
 
-    /// Whether all classes of the division have the subject at the same hours. Otherwise each group would get the hours of all of them.
+    /// Whether all classes of the division have the subject at the same hours.
+    /// Otherwise each group would get the hours of all of them.
     func isAtSameHours(from day: Day) -> Bool {
         let byGroup = Dictionary(grouping: lines.filter { day <= $0.until ?? day }, by: \.group)
         return Set(byGroup.values.map { Set($0.map { Hour($0, from: day) }) }).count <= 1
@@ -68,7 +70,7 @@ struct DivideLessons: Sendable {
 
     /// Ends the whole class's lines before a day and writes the groups' lines from it.
     ///
-    /// - Parameter teaching: by group.
+    /// - Parameter teaching: the teacher and room of each group, by group ID.
     /// - Returns: the new lines.
     func run(from day: Day, _ teaching: [UUID: Teaching], in transaction: borrowing Transaction) throws -> [TimetableLine] {
         let ending = lines.filter { day <= $0.until ?? day }
@@ -90,7 +92,8 @@ struct DivideLessons: Sendable {
         return added.sorted { ($0.weekday, $0.number, $0.group) < ($1.weekday, $1.number, $1.group) }
     }
 
-    /// Lets the teachers of the ended lines keep the whole class's gradebook until the term is over, to finish its earlier lessons.
+    /// Lets the teachers of the ended lines keep the whole class's gradebook until the term is over, to finish its
+    /// earlier lessons.
     private func keepTeachers(of ended: [TimetableLine], from day: Day, in transaction: borrowing Transaction) throws {
         guard let term = try SchoolCalendar.of(school: school, in: transaction).term(on: day - 1), day <= term.ends else { return }
         for (group, lines) in Dictionary(grouping: ended, by: \.group) {

@@ -4,7 +4,7 @@ import Web
 
 /// The free hours of one day of the week, to be chosen from while one plans (LS-12).
 struct FreeHours: Encodable, Sendable, Equatable {
-    /// `вторник`.
+    /// The weekday's name, such as `вторник`.
     let title: String
     let hours: LinkRow
 }
@@ -15,7 +15,7 @@ extension LineClashes {
         timetable.bells.keys.filter { $0 > 0 && timetable.bell($0, of: schoolClass, onEvery: weekday) != nil }.sorted()
     }
 
-    /// The hours of a weekday at which a lesson would be in nobody's way.
+    /// Returns the other hours of a weekday to which a line could move without a clash.
     func free(_ line: TimetableLine, learning part: SchoolTimetable.Part?, on weekday: Int) -> [Int] {
         hours(of: part?.classIDs.first ?? line.group, on: weekday).filter { number in
             (weekday, number) != (line.weekday, line.number) && of(line.at(weekday, number), learning: part).isEmpty

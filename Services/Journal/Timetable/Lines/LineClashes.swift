@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What stands in the way of a lesson of the week (LS-12): a teacher or a room that is taken, pupils who learn something else then.
+/// Finds the clashes of a weekly lesson (LS-12): its teacher, room or pupils are busy at that time.
 struct LineClashes: Sendable {
     enum Clash: Sendable, Equatable {
         case teacher(UUID, TimetableLine)
@@ -15,10 +15,10 @@ struct LineClashes: Sendable {
 
     let timetable: SchoolTimetable
     private let lines: [TimetableLine]
-    /// Who learns in the groups that name their members.
+    /// The pupils of each subgroup, by group ID.
     private let members: [UUID: Set<UUID>]
 
-    /// - Parameter day: what ended before it stands in nobody's way.
+    /// - Parameter day: the first day to check; lines that ended before it are ignored.
     init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
         self.timetable = timetable
         lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
@@ -34,9 +34,9 @@ struct LineClashes: Sendable {
     /// Monday to Friday, and any other weekday on which the school has lessons.
     var weekdays: [Int] { Set(1...5).union(lines.map(\.weekday)).sorted() }
 
-    /// What is held at the time of a lesson.
+    /// Returns the other lines that are held at the same time as `line`.
     ///
-    /// - Parameter old: the line in whose place it comes.
+    /// - Parameter old: the ID of the line that `line` replaces, which is left out.
     func held(with line: TimetableLine, of classes: [UUID], insteadOf old: UUID? = nil) -> [TimetableLine] {
         lines.filter { other in
             other.id != line.id && other.id != old && other.weekday == line.weekday && other.meets(line)
@@ -44,7 +44,7 @@ struct LineClashes: Sendable {
         }
     }
 
-    /// In two shifts the same number is not the same time.
+    /// Whether two lessons overlap by their bells: in two shifts the same number is not the same time.
     private func overlap(_ one: (number: Int, classes: [UUID]), _ other: (number: Int, classes: [UUID]), on weekday: Int) -> Bool {
         let bells = [one, other].compactMap { lesson in
             lesson.classes.first.flatMap { timetable.bell(lesson.number, of: $0, onEvery: weekday) }
@@ -53,9 +53,11 @@ struct LineClashes: Sendable {
         return bells[0].starts < bells[1].ends && bells[1].starts < bells[0].ends
     }
 
+    /// Returns the clashes of teachers, rooms and pupils that a line would cause.
+    ///
     /// - Parameters:
-    ///   - part: who learns there; nil for the whole class.
-    ///   - old: the line in whose place it comes.
+    ///   - part: the group that has the lesson; nil for the whole class.
+    ///   - old: the ID of the line that `line` replaces.
     func of(_ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil) -> [Clash] {
         let classes = part?.classIDs ?? [line.group]
         return held(with: line, of: classes, insteadOf: old).flatMap { other -> [Clash] in
@@ -79,7 +81,7 @@ struct LineClashes: Sendable {
 }
 
 extension Planner {
-    /// `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
+    /// Returns a group's classes and title as text: `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
     func who(_ group: UUID) -> String {
         let (part, homes) = (timetable.part(group), timetable.classes(of: group))
         return

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What the deputy head's form asks a lesson of the week to be.
+/// The values of a weekly lesson, as read from the deputy head's form.
 struct LineEdit: Sendable, Equatable {
     let weekday: Int
     let number: Int
@@ -29,7 +29,7 @@ struct LineEdit: Sendable, Equatable {
 
     static let inputs = Fields()
 
-    /// - Parameter present: who teaches the lesson already: he may stay in it, also when he has left the school.
+    /// - Parameter present: the lesson's current teachers, who may stay in it even if they have left the school.
     init(_ reader: FormReader, _ planner: Planner, keeping present: [UUID] = []) throws {
         let inputs = Self.inputs
         var errors = FieldErrors()
@@ -49,7 +49,7 @@ struct LineEdit: Sendable, Equatable {
         weeks = reader[inputs.weeks] ?? .everyWeek
     }
 
-    /// The line that it would be.
+    /// Returns the timetable line that the edit describes.
     func line(_ id: UUID, of group: UUID, until: Day?) -> TimetableLine {
         TimetableLine(
             id: id, group: group, weekday: weekday, number: number, subject: subject, rooms: rooms, teachers: teachers, weeks: weeks,

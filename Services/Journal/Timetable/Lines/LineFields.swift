@@ -7,12 +7,14 @@ import Web
 struct LineFields {
     let all: [Field]
 
-    /// The hours of a school whose bells nobody has written down.
+    /// The lesson numbers offered in a school that has entered no bells.
     private static let usualHours = 1...8
 
+    /// Builds the fields, filled in from `line`.
+    ///
     /// - Parameters:
-    ///   - line: nil for a lesson that is to be added.
-    ///   - classes: from which its pupils come.
+    ///   - line: the lesson being edited; nil for one that is to be added.
+    ///   - classes: the classes that its pupils come from.
     init(
         _ planner: Planner, _ clashes: LineClashes, _ line: TimetableLine?, of classes: [UUID], from first: Day, _ form: FormRenderer
     ) {

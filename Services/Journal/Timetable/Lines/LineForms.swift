@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the deputy head changes in the standing timetable, lesson by lesson. Every form may be sent twice: the second time changes nothing.
+/// Handles the deputy head's forms that add, change and end weekly lessons. Every form is idempotent.
 struct LineForms {
     static let added = AddedLessonInputs()
     static let last = Input.nearDay("last", .tr("Last day"), hint: .tr("After it the hour is free."))
@@ -14,9 +14,9 @@ struct LineForms {
     let database: Database
     let outbox: Outbox
 
-    /// Changes lines of a school and tells of it.
+    /// Runs a change of the school's timetable under its lock, and publishes the groups and days that it affects.
     ///
-    /// - Parameter body: gives the class that is shown afterwards.
+    /// - Parameter body: makes the change, and returns the class to show afterwards.
     private func save(
         _ visit: Visit, _ body: @escaping @Sendable (Planner, borrowing Transaction) throws -> UUID?
     ) async throws -> Answer {

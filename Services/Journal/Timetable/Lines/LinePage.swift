@@ -4,12 +4,12 @@ import Kernel
 import Postgres
 import Web
 
-/// One lesson of the week: what it is from a day on, or its last day.
+/// The page that changes one weekly lesson from a day on, or sets its last day.
 struct LinePage: Page {
     static let template = "timetable-lines/show"
     let title: String
     let section = "timetable"
-    /// `вторник, 3-й урок`.
+    /// The lesson's weekday and number: `вторник, 3-й урок`.
     let when: String
     let fields: [Field]
     let subjects: [String]

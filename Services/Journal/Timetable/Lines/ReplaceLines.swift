@@ -20,7 +20,7 @@ struct ReplaceLines {
         }
     }
 
-    /// What becomes of a timetable.
+    /// The lines that a replacement keeps, ends and adds.
     struct Difference: Sendable, Equatable {
         var kept: [TimetableLine] = []
         /// Lines that end, each with the first day without them.
@@ -37,7 +37,7 @@ struct ReplaceLines {
     /// By group, the classes that its pupils come from.
     let homes: [UUID: [UUID]]
     let newLines: [NewLine]
-    /// Classes of which some lesson could not be read: they keep what stands at hours that were not listed.
+    /// The classes with a lesson that could not be read. They keep their old lessons at hours that are not listed.
     var incomplete: Set<UUID> = []
     /// The first day; nil for today, and for a class that had no lessons yet for the first day of the school year.
     var from: Day?

@@ -9,7 +9,7 @@ enum ReviseLine {
         case ended(last: Day)
     }
 
-    /// The line that follows another one from a day on; the same, however often it is asked for.
+    /// Returns the ID of the line that replaces line `id` from a day on. It is derived, so that a repeat is idempotent.
     private static func successor(of id: UUID, from day: Day) -> UUID { .derived(from: id, "from \(day)") }
 
     /// The line that a form refers to, or its successor if the same form was already saved.
@@ -18,7 +18,7 @@ enum ReviseLine {
         return try TimetableLine.find(id, school: school, in: transaction)
     }
 
-    /// The line as it would be.
+    /// Returns the line with an edit applied. It gets a new ID if the old line began before the edit's first day.
     static func revised(_ edit: LineEdit, for line: TimetableLine) throws(Refused) -> TimetableLine {
         if let last = line.until, last < edit.from { throw .ended(last: last) }
         let isNew = line.from.map { $0 < edit.from } ?? true
@@ -34,7 +34,7 @@ enum ReviseLine {
         try save(revised, school: school, in: transaction)
     }
 
-    /// A new line, or the same one again.
+    /// Inserts a line, or updates the one with the same ID.
     static func save(_ line: TimetableLine, school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """

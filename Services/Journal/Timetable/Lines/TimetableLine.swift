@@ -2,10 +2,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// One lesson of the week, as long as it holds (LS-6, LS-7).
+/// One weekly lesson of the timetable, with the dates between which it applies (LS-6, LS-7).
 struct TimetableLine: Sendable, Hashable {
     let id: UUID
-    /// Who learns: of a whole class its own identifier.
+    /// The ID of the group that has the lesson; for a whole class, the class's ID.
     let group: UUID
     /// 1 for Monday.
     let weekday: Int
@@ -21,7 +21,7 @@ struct TimetableLine: Sendable, Hashable {
 
     func holds(on day: Day) -> Bool { (from.map { $0 <= day } ?? true) && (until.map { day <= $0 } ?? true) }
 
-    /// Whether the same is learned at the same hour.
+    /// Whether two lines have the same hour, weeks, subject, rooms and teachers, whatever their dates and groups.
     func says(_ other: TimetableLine) -> Bool {
         (weekday, number, subject, weeks) == (other.weekday, other.number, other.subject, other.weeks) && rooms == other.rooms
             && Set(teachers) == Set(other.teachers)
@@ -58,7 +58,7 @@ struct TimetableLine: Sendable, Hashable {
         return snapshot.lines.filter { $0.group == only || timetable.classes(of: $0.group).contains(only) }
     }
 
-    /// Reads the table, for `TimetableSnapshot` alone.
+    /// Reads a school's lines from the database, bypassing the cache. Only `TimetableSnapshot` should call it.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> [TimetableLine] {
         try rows("school_id = \(school)", in: transaction)
     }
@@ -67,7 +67,8 @@ struct TimetableLine: Sendable, Hashable {
         try rows("id = \(id) and school_id = \(school)", in: transaction).first
     }
 
-    /// Locks a school's timetable until the transaction ends, so that two concurrent changes do not end each other's lines.
+    /// Locks a school's timetable until the transaction ends, so that two concurrent changes do not end each other's
+    /// lines.
     static func lock(school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('timetable_line'), hashtext(\(school.text)))")
     }

@@ -11,7 +11,7 @@ struct WeekLessonsPage: Page {
         let title: String
         /// Group, teachers, rooms, weeks, and since or until when where that is not always.
         let detail: String
-        /// Who or what is in two places at once.
+        /// A description of the lesson's clashes; nil if it has none.
         let clash: String?
         let address: String
     }
@@ -31,7 +31,7 @@ struct WeekLessonsPage: Page {
             let row: Row
         }
 
-        /// Those of its groups, of odd and even weeks, and those that follow each other.
+        /// The lessons at this hour: several if groups, odd and even weeks, or successive date ranges share it.
         let lessons: [Lesson]
         /// Where a lesson is added; nil where the hour is taken or no bell rings.
         let free: LinkRow.Link?
@@ -52,9 +52,9 @@ struct WeekLessonsPage: Page {
     /// The same lessons as a grid.
     let hours: [Hour]
     let isEmpty: Bool
-    /// Where a timetable is brought in from a file.
+    /// The address of the page that imports a timetable from a file.
     let files: String
-    /// That a lesson 0 stands in the week (LS-9).
+    /// A warning that the week has a lesson number 0, before the first (LS-9).
     let warning: String?
     let adding: [Field]
     let subjects: [String]
@@ -144,7 +144,7 @@ extension WeekLessonsPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
-    /// `1 группа, А. П. Ветрова, 214, чётные недели, с 11 января`.
+    /// Returns a line's details as text: `1 группа, А. П. Ветрова, 214, чётные недели, с 11 января`.
     private static func detail(_ line: TimetableLine, _ planner: Planner, _ begin: Day, _ visit: Visit) -> String {
         let weeks =
             switch line.weeks.text {

@@ -6,7 +6,7 @@ struct WeekMask: Sendable, Hashable {
 
     private init(checked text: String) { self.text = text }
 
-    /// Nil for anything but a few noughts and ones, and for a lesson that is never held.
+    /// Parses 1 to 12 zeros and ones; nil for any other text, and for a mask of only zeros.
     init?(_ text: String) {
         guard (1...12).contains(text.count), text.allSatisfy({ $0 == "0" || $0 == "1" }), text.contains("1") else { return nil }
         self.text = text.contains("0") ? text : "1"

@@ -3,7 +3,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The meetings of clubs, courses and programmes in the timetable of a child, a teacher or a room. A class as a whole has none.
+/// The meetings of clubs, courses and programmes in the timetable of a child, a teacher or a room.
+/// A class as a whole has none.
 struct ClubsOfWeek: Sendable {
     private let timetable: ClubTimetable
     private let week: ClosedRange<Day>

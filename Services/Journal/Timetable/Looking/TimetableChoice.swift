@@ -3,12 +3,12 @@ import Kernel
 
 /// Whose timetable somebody looks at, as the address says it.
 enum TimetableChoice: Sendable, Hashable {
-    /// What one pupil has of his class's lessons.
+    /// The lessons of one pupil: those of his class and of his own groups.
     case child(UUID)
     case schoolClass(UUID)
     case teacher(UUID)
     case room(String)
-    /// Whatever is the reader's own.
+    /// No choice was made, so the user's own timetable is shown.
     case nobody
 
     init(_ text: String) {

@@ -5,7 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The timetable of a week (JR-13): one's own first, then of any class, teacher or room of the school; and the holidays (JR-14).
+/// The timetable of a week (JR-13): one's own first, then of any class, teacher or room of the school; and the holidays
+/// (JR-14).
 struct TimetablePage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
@@ -32,9 +33,9 @@ struct TimetablePage: Page {
         let isToday: Bool
         let lessons: [Row]
         let hasLessons: Bool
-        /// What the school calls a day off.
+        /// The name of the day off, if the day is one.
         let off: String?
-        /// What it calls the bells of a short day.
+        /// The name of the shortened bell schedule, if the day has one.
         let short: String?
         let afterLessons: [Club]
     }
@@ -68,7 +69,7 @@ struct TimetablePage: Page {
     let isEmpty: Bool
     let holidays: [Holiday]
     let hasHolidays: Bool
-    /// For whoever makes the timetable.
+    /// The links to the pages that edit the timetable; nil for a user who may not.
     let tools: LinkRow?
     /// The child whose timetable it is.
     let shownChild: UUID?
@@ -76,7 +77,7 @@ struct TimetablePage: Page {
 
 extension TimetablePage {
     struct Query: Inputs {
-        /// Any day of it.
+        /// Any day of the week to show.
         let week = Input.day("week")
         /// Whose timetable, as ``TimetableChoice`` reads it.
         let of = Input.storedName("of")

@@ -11,7 +11,7 @@ struct TimetableReading: Sendable {
     let school: UUID?
     let timetable: SchoolTimetable?
     let choice: TimetableChoice
-    /// What is the reader's own, the first of it shown when nothing was asked for.
+    /// The user's own timetables: his children's, his lessons, his class. The first is the default.
     let own: [TimetableChoice]
     let classes: [ClassRecord]
     let teachers: [PersonRecord]
@@ -19,9 +19,9 @@ struct TimetableReading: Sendable {
     private(set) var lessons: [Day: [SchoolTimetable.Meeting]] = [:]
     /// Nil for somebody who belongs to no school yet.
     private(set) var clubs: ClubsOfWeek?
-    /// On days on which the child was at another school, that school's.
+    /// The timetable of the other school, for each day on which the child attended one.
     private var elsewhere: [Day: SchoolTimetable] = [:]
-    /// Of all timetables that are shown.
+    /// The teachers' names for all timetables that are shown.
     private var names = TeacherNames([:])
     /// Whether the reader makes the timetable.
     let mayManage: Bool
@@ -100,7 +100,7 @@ struct TimetableReading: Sendable {
         names = TeacherNames(people)
     }
 
-    /// What held on a day, with its bells and days off.
+    /// Returns the timetable that applied on a day, with its bells and days off.
     func timetable(on day: Day) -> SchoolTimetable? { elsewhere[day] ?? timetable }
 
     private static func lessons(
@@ -119,7 +119,7 @@ struct TimetableReading: Sendable {
         return children.first { $0.id == id }
     }
 
-    /// `Маша, 7 «Б»`, `7 «Б»`, `Анна Ильинична Ветрова`, `Кабинет 214`.
+    /// Returns the title of a timetable: `Маша, 7 «Б»`, `7 «Б»`, `Анна Ильинична Ветрова`, `Кабинет 214`.
     func name(of choice: TimetableChoice, _ visit: Visit) -> String {
         switch choice {
         case .child:

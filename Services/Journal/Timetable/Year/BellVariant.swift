@@ -8,13 +8,13 @@ struct BellVariant: Sendable, Equatable {
 
     let id: UUID
     let name: String
-    /// By shift and number; a shift that is not named has its usual ones.
+    /// The bells by shift and lesson number; a shift without an entry keeps its usual ones.
     var bells: [Int: [Int: Bell]]
 
     /// How long lessons of a short day are, in minutes, where nobody has planned them otherwise.
     static let lengths = [30, 35, 40]
 
-    /// Reads the tables, for `SchoolBells` alone.
+    /// Reads a school's variants from the database, by ID. Only `SchoolBells` should call it.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> [UUID: BellVariant] {
         var found = Dictionary(
             try transaction.rows("select id, name from bell_variant where school_id = \(school)", as: UUID.self, String.self)
@@ -34,7 +34,8 @@ struct BellVariant: Sendable, Equatable {
         return found
     }
 
-    /// Lessons of another length between the breaks of every day. The second shift begins as long after the first as always.
+    /// Returns bells, by shift and number, for lessons of another length with the usual breaks.
+    /// The gap between the shifts stays as usual too.
     static func bells(ofLessons minutes: Int, like usual: SchoolBells) -> [Int: [Int: Bell]] {
         var bells: [Int: [Int: Bell]] = [:]
         var (before, now): (TimeOfDay?, TimeOfDay?)

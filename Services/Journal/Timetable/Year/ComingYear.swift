@@ -1,8 +1,9 @@
 import Kernel
 
-/// The school year for which a school prepares: the next one, and from July to October, while years are changed, the one that begins.
+/// The school year for which a school prepares: the next one, and from July to October, while years are changed, the
+/// one that begins.
 struct ComingYear: Sendable {
-    /// In which it begins.
+    /// The calendar year in which the school year begins.
     let year: Int
     /// From 1 July to 30 June.
     let days: ClosedRange<Day>
@@ -15,8 +16,8 @@ struct ComingYear: Sendable {
 
     func terms(in calendar: SchoolCalendar) -> [SchoolCalendar.Term] { calendar.terms.filter { days.contains($0.starts) } }
 
-    /// The terms of the year before, 52 weeks later, so that holidays keep their weekdays; the year begins on the same date. The usual
-    /// quarters for a school that had none.
+    /// Returns proposed terms: last year's, moved by 52 weeks so that holidays keep their weekdays.
+    /// The year begins on the same date. A school that had no terms gets the usual quarters.
     func proposal(after calendar: SchoolCalendar) -> [SchoolCalendar.Term] {
         let before = calendar.terms.filter { !$0.isCut && days.contains($0.starts + 364) && $0.starts < days.lowerBound }
         guard let first = before.map(\.starts).min() else { return UsualYear.terms(from: days.lowerBound) }

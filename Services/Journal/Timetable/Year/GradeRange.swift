@@ -1,6 +1,6 @@
 /// Grades as people write them: `10–11`, `5, 7-9`; an empty text means all grades.
 enum GradeRange {
-    /// Nil for what names no grades.
+    /// Parses a list of grades; empty for an empty text, nil for an invalid one.
     static func read(_ text: String) -> [Int]? {
         var grades: Set<Int> = []
         for part in text.split(whereSeparator: { $0 == "," || $0 == ";" || $0 == " " }) {

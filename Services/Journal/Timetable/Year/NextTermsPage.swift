@@ -14,7 +14,7 @@ struct NextTermsPage: Page {
     let schoolYear: String
     let yearChange: String
     let saved: String?
-    /// Says that the terms are not stored yet.
+    /// A notice that the terms shown are a proposal and not yet stored.
     let proposal: String?
     let terms: [SchoolYearPage.Line]
     let wrongTerms: String?

@@ -6,8 +6,9 @@ import Postgres
 
 /// Publishes which days are school days for which classes. Subsidies, the kitchen and the library follow it.
 ///
-/// Monday to Friday of a term are school days for every class, however little of its timetable has been entered. A Saturday or Sunday is one
-/// for the classes whose timetable has lessons on it. Clubs, courses and changes of single lessons neither make a school day nor end one.
+/// Monday to Friday of a term are school days for every class, however little of its timetable has been entered.
+/// A Saturday or Sunday is one for the classes whose timetable has lessons on it. Clubs, courses and changes of single
+/// lessons neither make a school day nor end one.
 struct PublishSchoolDays {
     let timetable: SchoolTimetable
 
@@ -35,7 +36,8 @@ struct PublishSchoolDays {
         try outbox.publish(days, in: transaction)
     }
 
-    /// The days on which classes follow the timetable of a Saturday or Sunday. Classes with the same days are listed together.
+    /// The days on which classes follow the timetable of a Saturday or Sunday.
+    /// Classes with the same days are listed together.
     private func weekendDays(since first: Day, in transaction: borrowing Transaction) throws -> [DaysOfClasses] {
         let calendar = timetable.calendar
         let weekend = timetable.lines(inYearWith: first).filter { $0.weekday > 5 }

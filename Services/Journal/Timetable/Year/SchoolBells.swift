@@ -2,11 +2,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// When lessons begin and end: by the number, the weekday and the shift of the class, on short days by theirs (LS-8).
+/// A school's bell schedules: lesson times by number, weekday and shift, with variants for short days (LS-8).
 struct SchoolBells: Sendable, Equatable {
     typealias Bell = SchoolTimetable.Bell
 
-    /// For which days of which shift some bells ring.
+    /// The key of a bell schedule: the shift and the weekday that it applies to.
     struct Plan: Sendable, Hashable {
         var shift = 1
         /// 1 for Monday; 0 for every day that has none of its own.
@@ -14,9 +14,9 @@ struct SchoolBells: Sendable, Equatable {
     }
 
     private(set) var plans: [Plan: [Int: Bell]]
-    /// The classes that do not learn in the first shift.
+    /// The shift of each class that is not in the first, by class ID.
     private(set) var shifts: [UUID: Int]
-    /// What rings on the days that are chosen for it and on no others.
+    /// The special bell schedules, by ID; each applies only on its days in ``shortDays``.
     var variants: [UUID: BellVariant] = [:]
     /// The days on which a variant rings.
     var shortDays: [Day: UUID] = [:]
@@ -26,14 +26,16 @@ struct SchoolBells: Sendable, Equatable {
 
     func variant(on day: Day) -> BellVariant? { shortDays[day].flatMap { variants[$0] } }
 
+    /// Returns the start and end of a class's lesson.
+    ///
     /// - Parameters:
-    ///   - weekday: the one whose timetable is followed.
-    ///   - day: nil for any that is not short.
+    ///   - weekday: the weekday whose timetable is followed.
+    ///   - day: the date, which may be a short day; nil for an ordinary day.
     func bell(_ number: Int, of schoolClass: UUID, on weekday: Int, _ day: Day? = nil) -> Bell? {
         bells(of: schoolClass, on: weekday, day)[number]
     }
 
-    /// The same for all lessons of the day, by number.
+    /// Returns the times of all lessons of a class's day, by lesson number.
     func bells(of schoolClass: UUID, on weekday: Int, _ day: Day?) -> [Int: Bell] {
         let shift = shifts[schoolClass] ?? 1
         if let day, let short = variant(on: day)?.bells[shift] { return short }
@@ -44,7 +46,7 @@ struct SchoolBells: Sendable, Equatable {
         try TimetableSnapshot.of(school: school, in: transaction).bells
     }
 
-    /// Reads the tables, for `TimetableSnapshot` alone.
+    /// Reads a school's bells from the database, bypassing the cache. Only `TimetableSnapshot` should call it.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> SchoolBells {
         var plans: [Plan: [Int: Bell]] = [:]
         let bells = try transaction.records(

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Which timetable a school follows on a day: its weekday's, another's, or none.
+/// A school's terms and special days, which decide which weekday's timetable, if any, applies on a date.
 struct SchoolCalendar: Sendable, Equatable {
     struct Term: Sendable, Equatable {
         let name: String
@@ -13,12 +13,13 @@ struct SchoolCalendar: Sendable, Equatable {
         /// Whether the stored term is too long and this is the shortened one.
         var isCut = false
 
-        /// In days: pages go through every day of a term.
+        /// The maximum length of a term in days, since pages iterate over every day of it.
         static let longest = 800
 
         static func isTooLong(_ starts: Day, _ ends: Day) -> Bool { starts.days(until: ends) > longest }
 
-        /// Shortens a term that is too long. The end nearer to today stays, because the other probably has a mistyped year.
+        /// Shortens a term that is too long.
+        /// The end nearer to today stays, because the other probably has a mistyped year.
         func cut(today: Day) -> Term {
             guard Self.isTooLong(starts, ends) else { return self }
             let believesStart = abs(starts.days(until: today)) <= abs(ends.days(until: today))
@@ -37,26 +38,28 @@ struct SchoolCalendar: Sendable, Equatable {
     let unusual: [Day: UnusualDay]
     /// Mondays from which the weeks were counted anew, each with its number.
     var weekCounts: [Day: Int] = [:]
-    /// By the school year that they ended, the days on which the pupils went on to their next classes (YR-1).
+    /// The day on which the pupils moved up to their next classes, by the school year that it ended (YR-1).
     var turns: [Int: Day] = [:]
-    /// The school years whose change is prepared and not applied: their pupils are still in the old classes, whatever the day.
+    /// The school years whose change is prepared and not applied: their pupils are still in the old classes, whatever
+    /// the day.
     var awaitedTurns: Set<Int> = []
-    /// For a reader who has to do with a class's present pupils alone, the day on which they came: nothing earlier is in the calendar.
+    /// The earliest visible day for a user who may see only a class's present pupils: the day they came.
+    /// Nil for no limit.
     var horizon: Day?
 
     /// Since when the classes have their present pupils; nil for a school that has never changed its year.
     var lastTurn: Day? { turns.values.max() }
 
-    /// Whether the classes got other pupils after one day and by another.
+    /// Whether a change of school year gave the classes new pupils after `first` and no later than `last`.
     func hasTurned(after first: Day, by last: Day) -> Bool { turns.values.contains { first < $0 && $0 <= last } }
 
-    /// Whether a school year lies before the horizon.
+    /// Whether a school year lies before ``horizon``, and so is hidden from the user.
     func hides(year: Int) -> Bool { horizon != nil && turns.keys.contains { year <= $0 } }
 
     /// A day, or the horizon where that is later.
     func notBeforeHorizon(_ day: Day) -> Day { max(day, horizon ?? day) }
 
-    /// The terms by which a grade has its marks: its own, else everybody's.
+    /// Returns a grade's grading terms: those set for that grade, or else the common ones.
     func terms(of grade: Int?) -> [Term] {
         let own = terms.filter { term in grade.map(term.grades.contains) ?? false }
         return own.isEmpty ? terms.filter(\.grades.isEmpty) : own
@@ -64,7 +67,7 @@ struct SchoolCalendar: Sendable, Equatable {
 
     func term(on day: Day, grade: Int? = nil) -> Term? { terms(of: grade).first { $0.starts <= day && day <= $0.ends } }
 
-    /// The terms that say when there is school: everybody's; some grades' own only where there are no others.
+    /// The terms that define the school days: the common ones, or those of single grades if there are no others.
     var general: [Term] {
         guard terms.contains(where: { !$0.grades.isEmpty }) else { return terms }
         let common = terms.filter { $0.grades.isEmpty }
@@ -92,13 +95,13 @@ struct SchoolCalendar: Sendable, Equatable {
         return begin <= day ? begin : firstDay(ofYearWith: begin - 180)
     }
 
-    /// «Third week» of the term, counted from the week in which it begins.
+    /// Returns the number of a day's week within its term, from 1; nil between terms.
     func week(of day: Day) -> Int? {
         term(on: day).map { $0.starts.monday.days(until: day) / 7 + 1 }
     }
 
-    /// Which week it is, counted from the Monday of the week of 1 September, holidays included, unless the deputy head has counted anew since:
-    /// by it lessons of every other week are held (LS-7).
+    /// Returns the number of a day's week, which decides the lessons of odd and even weeks (LS-7).
+    /// Weeks count from the week of 1 September, holidays included, unless the deputy head has restarted the count.
     func cycleWeek(of day: Day) -> Int {
         let monday = day.monday
         let year = (monday + 6).month >= 9 ? monday.year : monday.year - 1
@@ -114,9 +117,10 @@ struct SchoolCalendar: Sendable, Equatable {
         let name: String?
     }
 
-    /// The holidays of the school year of a day: between the terms, after the last one, and single days off (JR-14).
+    /// Returns the holidays of a day's school year: between terms, after the last term, and single days off (JR-14).
     ///
-    /// In the summer they begin with the summer's own; until the next year has terms they are those of the year that is over.
+    /// In summer the list begins with the current summer holidays; until the next year has terms, it is the past
+    /// year's.
     func holidays(inYearWith day: Day) -> [Holidays] {
         let begin = firstDay(ofYearWith: day)
         let planned = holidays(ofYearFrom: begin)
@@ -143,7 +147,7 @@ struct SchoolCalendar: Sendable, Equatable {
         try TimetableSnapshot.of(school: school, in: transaction).calendar
     }
 
-    /// Reads the tables, for `TimetableSnapshot` alone.
+    /// Reads a school's calendar from the database, bypassing the cache. Only `TimetableSnapshot` should call it.
     static func read(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
         let terms = try transaction.records(
             "select name, starts_on, ends_on, grades, current_date as today from term where school_id = \(school) order by starts_on, grades"

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the deputy head says about terms, days and bells. Sending a form twice changes nothing the second time.
+/// Handles the deputy head's forms about terms, special days and bells. Every form is idempotent.
 struct SchoolYearForms {
     static let term = TermInputs()
     static let unusualDay = UnusualDayInputs()
@@ -18,7 +18,8 @@ struct SchoolYearForms {
     let database: Database
     let outbox: Outbox
 
-    /// Makes a change, announces the days that it alters, and leads back to the page with the bells of `shift`, `weekday` or `variant`.
+    /// Makes a change, announces the days that it alters, and leads back to the page with the bells of `shift`,
+    /// `weekday` or `variant`.
     func save(
         _ visit: Visit, shift: Int? = nil, weekday: Int? = nil, variant: UUID? = nil,
         _ body: @escaping @Sendable (UUID, borrowing Transaction) throws -> Void
@@ -37,7 +38,7 @@ struct SchoolYearForms {
                 ]))
     }
 
-    /// The terms of this year as the list says, and no others; earlier years stay.
+    /// Replaces the terms of this school year and later ones with those in the form; earlier years stay.
     func terms(_ visit: Visit) async throws -> Answer {
         let terms = try Self.typedTerms(try await visit.formReader(), visit)
         return try await save(visit) { school, tx in
@@ -47,7 +48,7 @@ struct SchoolYearForms {
         }
     }
 
-    /// The terms of the coming year as the list says; all other years stay.
+    /// Replaces the terms of the coming year with those in the form; all other years stay.
     func nextTerms(_ visit: Visit) async throws -> Answer {
         let (school, days) = (try visit.uuid("school"), ComingYear(today: visit.today).days)
         let terms = try Self.typedTerms(try await visit.formReader(), within: days, visit)
@@ -58,7 +59,8 @@ struct SchoolYearForms {
         return .seeOther(Routes.address("/journal/schools/{school}/school-year/next", school, query: ["saved": 1]))
     }
 
-    /// - Parameter days: on which the terms must begin; nil for any.
+    /// Reads and validates the terms in a form.
+    /// - Parameter days: the range in which every term must begin; nil for any.
     private static func typedTerms(_ reader: FormReader, within days: ClosedRange<Day>? = nil, _ visit: Visit) throws -> [SchoolCalendar
         .Term]
     {
@@ -157,7 +159,7 @@ struct SchoolYearForms {
         }
     }
 
-    /// Which classes learn in the second shift.
+    /// Saves which classes learn in the second shift.
     func shifts(_ visit: Visit) async throws -> Answer {
         guard let late = try await visit.formReader()[Self.late].map({ Set($0) }) else { throw Problem.badRequest }
         return try await save(visit, shift: 2) { school, tx in

@@ -7,7 +7,8 @@ struct TermInputs: Inputs {
     /// How many rows are read.
     static let rows = 0..<100
 
-    /// Refuses a row that has a day and no name. The page sends it; without it such a row is left out, which programs rely on.
+    /// Refuses a row that has a day and no name.
+    /// The page sends it; without it such a row is left out, which programs rely on.
     let needsNames = Input.tick("needs-names")
     let name = Input.line("name-{row}", .tr("Name"), maximumLength: 40).optional
     let starts = Input.day("starts-{row}", .tr("First day"))
@@ -24,12 +25,12 @@ struct UnusualDayInputs: Inputs {
     let reason = Input.line("reason", .tr("Why"), maximumLength: 80).or("")
 }
 
-/// Which bells are meant, in their form and in the address of the page.
+/// The fields that select a bell schedule, both in its form and in the page's address.
 struct BellPlanInputs: Inputs {
     let shift = Input.whole("shift", in: 1...3)
     /// 0 for every day.
     let weekday = Input.whole("weekday", in: 0...7)
-    /// The bells of short days, in place of a weekday's.
+    /// The ID of a short-day schedule, selected instead of a weekday's.
     let variant = Input.identifier("variant").optional
 }
 
@@ -40,7 +41,7 @@ struct BellInputs: Inputs {
     let to = Input.time("to-{row}", .tr("Ends")).optional
 }
 
-/// A short day, and what rings then.
+/// The fields of a short day: its date and its bell schedule.
 struct ShortDayInputs: Inputs {
     enum Ring: Sendable {
         /// A lesson length whose bells will be computed from the usual ones.
@@ -71,7 +72,7 @@ struct ShortDayInputs: Inputs {
     ).converted(.tr("Choose one."), read: { Ring($0) }, written: \.text).explained(.tr("Choose one."))
 }
 
-/// From which week on odd and even are counted anew.
+/// The fields that restart the count of odd and even weeks from a given week.
 struct WeekCountInputs: Inputs {
     let week = Input.nearDay("counted", .tr("The week of"))
     let number = Input<Int>.choice("parity", .tr("Is"), among: [("1", 1, .tr("odd")), ("2", 2, .tr("even"))])

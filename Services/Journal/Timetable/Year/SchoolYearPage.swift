@@ -38,14 +38,14 @@ struct SchoolYearPage: Page {
     let section = "timetable"
     let year: String
     let address: String
-    /// Where each part is brought as a list.
+    /// The address of the page that imports terms from a file; the next two import special days and bells.
     let termList: String
     let dayList: String
     let bellList: String
     /// Where the coming year's terms are entered.
     let nextYear: String
     let saved: String?
-    /// For a school that has said nothing yet.
+    /// A notice that the terms or bells shown are defaults, for a school that has not entered its own.
     let proposal: String?
     let terms: [Line]
     let wrongTerms: String?

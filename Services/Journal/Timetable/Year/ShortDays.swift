@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the page of the year asks of a short day: which one, and what rings then.
+/// The form fields that add a short day: its date and its bell schedule.
 enum ShortDayFields {
     static func all(_ bells: SchoolBells, _ form: FormRenderer) -> [Field] {
         let inputs = SchoolYearForms.shortDay
@@ -45,7 +45,7 @@ extension SchoolYearForms {
         }
     }
 
-    /// From a week on odd and even are counted anew; the weeks before stay as they were.
+    /// Restarts the count of odd and even weeks from a week; earlier weeks stay as they were.
     func countWeeks(_ visit: Visit) async throws -> Answer {
         let (day, number) = try await visit.formReader().read(Self.weekCount.week, Self.weekCount.number)
         return try await save(visit) { school, tx in
@@ -58,9 +58,9 @@ extension SchoolYearForms {
     }
 }
 
-/// Which week it is, for lessons of every other one (LS-7), and where it is put right.
+/// The current week's number and parity, with the form that corrects it (LS-7).
 struct WeekCount: Encodable, Sendable, Equatable {
-    /// `Идёт 16-я неделя, чётная.`
+    /// The current week in words: `Идёт 16-я неделя, чётная.`
     let words: String
     let fields: [Field]
     let address: String

@@ -1,6 +1,6 @@
 import Kernel
 
-/// The terms and bells of most schools: proposed to one that has said nothing yet, and nowhere kept before it saves them.
+/// The default terms and bells, proposed to a school that has entered none. They are not stored until it saves.
 enum UsualYear {
     /// - Parameter begin: the first day of the year.
     static func terms(from begin: Day) -> [SchoolCalendar.Term] {
