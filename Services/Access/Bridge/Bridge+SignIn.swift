@@ -5,13 +5,13 @@ import Logging
 import RabbitMQ
 
 extension Bridge {
-    /// From where a terminal without a list of addresses may call: the bridge's own network, or a tunnel into it.
+    /// The networks from which a terminal without an address list may call: the bridge's own, or a tunnel into it.
     private static let privateNetworks = ["127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1", "fc00::/7"]
 
-    /// Signs a device in by HTTP Basic, or IronLogic by the key in its address.
+    /// Authenticates a device by HTTP Basic, or an IronLogic controller by the key in its URL.
     ///
-    /// - Returns: it, and the access points that sign in through it.
-    /// - Throws: ``BridgeReply`` for whoever is not let in.
+    /// - Returns: the device, and the access points that sign in through it.
+    /// - Throws: ``BridgeReply`` for a caller that is not let in.
     func signIn(_ call: BridgeCall, as make: DeviceMake) async throws -> (device: BridgedDevice, points: [BridgedDevice]) {
         let key = make == .ironLogic ? call.credentialsInAddress : nil
         guard let (user, password) = key ?? call.credentials, !user.isEmpty else { throw await challenge(call, as: make) }
@@ -54,7 +54,7 @@ extension Bridge {
         return BridgeReply(reason == .wrongPassword ? .unauthorized : .forbidden)
     }
 
-    /// Asks for a password. Controllers behind one address are told apart by their serial numbers.
+    /// Returns the 401 reply that asks for a password. Controllers behind one address are told apart by serial number.
     private func challenge(_ call: BridgeCall, as make: DeviceMake) async -> BridgeReply {
         let body = make == .ironLogic ? try? await call.body(upTo: 16 << 10) : nil
         let serial = body.flatMap(Lenient<IronLogicCall.Wire>.read)?.sn?.text ?? ""
@@ -63,13 +63,13 @@ extension Bridge {
         return BridgeReply(.unauthorized)
     }
 
-    /// Tells of a call that names no device.
+    /// Reports a refused call that names no known device, at most once a minute for each caller.
     private func tell(_ reason: RefusedCall.Reason, of caller: FailedSignIns.Caller, as make: DeviceMake, at now: Date) async {
         guard strangers.claim(caller, at: now) else { return }
         await note(RefusedCall(reason: reason, address: caller.address, nameEnding: String(caller.name.suffix(3))), as: make, of: nil)
     }
 
-    /// The call waits for it only a moment.
+    /// Logs a refused call and records it for the installer, waiting at most a second for the write.
     private func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async {
         let name = device?.name ?? "…" + refused.nameEnding
         logger.warning(

@@ -6,13 +6,14 @@ import Logging
 import Metrics
 import Service
 
-/// Answers the HTTP calls of controllers, and speaks for them on `school.edge` like any other hardware.
+/// The HTTP server for door controllers, which publishes their calls on `school.edge` as other hardware does.
 ///
-/// Each make has a pure translation and an endpoint. Nothing is acknowledged to a controller before the broker has confirmed it.
+/// Each make has a pure translation and an endpoint.
+/// Nothing is acknowledged to a controller before the broker has confirmed it.
 struct Bridge: Sendable {
     /// How long a call waits for the broker or the database, unless somebody stands at the gate.
     static let patience = Duration.seconds(8)
-    /// Well within that, so that the first call after the broker's return gets through.
+    /// The longest pause between reconnects: well within `patience`, so the first call after a broker outage succeeds.
     static let longestReconnectDelay = Duration.seconds(3)
 
     let link: any BridgeLink
@@ -63,7 +64,7 @@ struct Bridge: Sendable {
         return reply.response(closing: make == DeviceMake.ironLogic.rawValue)
     }
 
-    /// Publishes what a call has brought, and returns when the broker has confirmed it.
+    /// Publishes a call's readings and problems, and returns when the broker has confirmed them.
     func publish(_ translation: Translation, with others: [EdgeMessage] = [], from device: BridgedDevice, by deadline: CallDeadline)
         async throws
     {
@@ -76,7 +77,9 @@ struct Bridge: Sendable {
         try await deadline.wait { try await link.publish(messages, from: device) }
     }
 
-    /// Whether the record before a call's first one was old. Outside a backlog, today's records need no memory.
+    /// Whether the last record of the device's previous call was an old one.
+    ///
+    /// Outside a backlog, a call with only today's records does not read the controller's memory.
     private func continuesOldLog(_ call: Translation, of device: BridgedDevice, by deadline: CallDeadline) async throws -> Bool {
         let now = clock()
         let today = device.zone.day(of: now)
@@ -91,7 +94,7 @@ struct Bridge: Sendable {
         }
     }
 
-    /// Sends a status unless it was just sent. The call does not depend on it, and waits only a moment.
+    /// Publishes the device's status unless the same was just sent. Waits at most 100 ms and ignores failure.
     func report(_ problem: BridgeProblem?, list: Int64? = nil, readerProtocol: String? = nil, of device: BridgedDevice, at now: Date) async
     {
         let deviceType = problem == .accessControlMode ? ZKTecoTerminal.accessControlType : nil
@@ -107,7 +110,7 @@ struct Bridge: Sendable {
         try? await withDeadline(.milliseconds(100)) { await sending.value }
     }
 
-    /// Access's answer to an online question; nil if none comes in time.
+    /// Asks Access whether a card may pass; returns nil if no answer comes by the deadline.
     func answer(card: String, form: String?, direction: Direction?, at device: BridgedDevice, by deadline: CallDeadline) async
         -> GateAnswer?
     {
@@ -132,7 +135,7 @@ struct Bridge: Sendable {
         return body
     }
 
-    /// The same, as JSON.
+    /// Decodes the JSON body of a call; throws ``BridgeReply`` if it is unreadable or longer than `limit` bytes.
     func json<Value: Decodable & Sendable>(_: Value.Type, of call: BridgeCall, from device: BridgedDevice, upTo limit: Int) async throws
         -> Value
     {

@@ -8,10 +8,10 @@ struct BridgeCall: Sendable {
     let request: Request
     /// The caller's IP address: the peer's, or the one that a named proxy gives.
     let address: String
-    /// Whether it has passed a proxy that is not in `bridge.proxies`.
+    /// Whether the request came through a proxy that is not in `bridge.proxies`.
     let isFromUnknownProxy: Bool
     let now: Date
-    /// For whoever stands at the gate.
+    /// The deadline for answering an online question, while a person waits at the gate.
     let answerDeadline: CallDeadline
 
     init(_ request: Request, peer: String, options: BridgeOptions, now: Date) {
@@ -25,7 +25,7 @@ struct BridgeCall: Sendable {
         answerDeadline = CallDeadline(in: options.answerTime)
     }
 
-    /// Without a slash at the end.
+    /// The request's path, without the query and the trailing slash.
     var path: String {
         let path = (request.head.path ?? "").prefix { $0 != "?" }
         return String(path.hasSuffix("/") ? path.dropLast() : path)
@@ -36,7 +36,7 @@ struct BridgeCall: Sendable {
         return query.split(separator: "&").first { $0.hasPrefix("\(name)=") }?.dropFirst(name.count + 1).removingPercentEncoding
     }
 
-    /// Of HTTP Basic.
+    /// The user name and password of HTTP Basic authentication.
     var credentials: (user: String, password: String)? {
         let words = request.headers[.authorization]?.split(separator: " ") ?? []
         guard words.count == 2, words[0].lowercased() == "basic", let bytes = Data(base64Encoded: String(words[1])) else { return nil }
@@ -44,7 +44,7 @@ struct BridgeCall: Sendable {
         return parts.count == 2 ? (String(decoding: parts[0], as: UTF8.self), String(decoding: parts[1], as: UTF8.self)) : nil
     }
 
-    /// Of `?key=NAME.PASSWORD`, for a controller that has no fields for them.
+    /// The credentials in `?key=NAME.PASSWORD`, for a controller that has no fields for a name and password.
     var credentialsInAddress: (user: String, password: String)? {
         guard let key = query("key"), let dot = key.lastIndex(of: ".") else { return nil }
         return (String(key[..<dot]), String(key[dot...].dropFirst()))
@@ -52,7 +52,7 @@ struct BridgeCall: Sendable {
 
     func comes(from networks: [String]) -> Bool { networks.contains { AddressRange($0)?.contains(address) == true } }
 
-    /// Nil if it is longer than `limit` bytes.
+    /// Returns the request's body; nil if it is longer than `limit` bytes.
     func body(upTo limit: Int) async throws -> [UInt8]? {
         var bytes: [UInt8] = []
         for try await buffer in request.body {
@@ -62,7 +62,7 @@ struct BridgeCall: Sendable {
         return bytes
     }
 
-    /// Lets a body go by without keeping any of it, so that the sender gets to hear the reply.
+    /// Reads and drops the request's body, so that the sender goes on to read the reply.
     func discardBody() async throws {
         var left = 64 << 20
         for try await buffer in request.body {
@@ -72,7 +72,7 @@ struct BridgeCall: Sendable {
     }
 }
 
-/// What a controller is answered. A refusal is thrown.
+/// The HTTP reply to a controller. It is an `Error` so that a refusal can be thrown.
 struct BridgeReply: Error, Equatable {
     let status: HTTPResponse.Status
     private var type = "text/plain; charset=utf-8"
@@ -93,7 +93,7 @@ struct BridgeReply: Error, Equatable {
         type = "application/json"
     }
 
-    /// The server adds the `Date` header, by which ZKTeco sets its clock.
+    /// Builds the HTTP response. The server adds the `Date` header, by which ZKTeco sets its clock.
     func response(closing: Bool) -> Response {
         var headers: HTTPFields = [.contentType: type, .cacheControl: "no-store"]
         if status == .unauthorized { headers[.wwwAuthenticate] = #"Basic realm="Zvonok""# }

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Service
 
-/// The keys below `bridge`, the same inside Access and alone.
+/// The `bridge.*` settings, the same for the bridge inside Access and the standalone one.
 struct BridgeOptions: Sendable {
     static let settings = [
         Setting("bridge.host", "address at which IronLogic, Sigur and ZKTeco controllers call", default: "127.0.0.1"),
@@ -19,7 +19,7 @@ struct BridgeOptions: Sendable {
 }
 
 extension BridgeOptions {
-    /// Nil where no port is set.
+    /// Reads and checks the settings; returns nil if `bridge.port` is not set.
     init?(_ reader: ConfigReader) throws {
         guard let port = reader.int(forKey: "bridge.port") else { return nil }
         var faults: [String] = []
@@ -34,6 +34,6 @@ extension BridgeOptions {
             answerTime: .milliseconds(milliseconds))
     }
 
-    /// The values of a setting that has commas between them.
+    /// Splits a setting's text at commas and spaces.
     static func list(_ text: String?) -> [String] { (text ?? "").split { $0 == "," || $0 == " " }.map(String.init) }
 }

@@ -8,7 +8,7 @@ enum BridgeProblem: Sendable, Equatable {
     case unknownAccessPoint(Int64?)
     case full, additionsRefused, removalsRefused, commandRefused, noConfirmation
 
-    /// The catalogue has the Russian.
+    /// The problem's English text, which `ru.po` translates.
     var english: String {
         switch self {
         case .unreadableCall: "The bridge could not read a call of the device."

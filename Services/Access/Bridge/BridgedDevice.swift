@@ -17,11 +17,11 @@ struct BridgedDevice: Sendable, Equatable {
     }
 
     let name: String
-    /// As the broker keeps it.
+    /// The hash of the device's password, in the broker's format.
     let passwordHash: String
     let settings: DeviceSettings
-    /// The only way through it, if there is only one.
+    /// The direction of a one-way device; nil if people pass it both ways.
     let direction: Direction?
-    /// Its school's.
+    /// The time zone of the device's school.
     let zone: SchoolZone
 }

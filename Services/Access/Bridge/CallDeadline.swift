@@ -4,7 +4,7 @@ struct CallDeadline: Sendable {
 
     init(in duration: Duration) { instant = .now + duration }
 
-    /// - Throws: `DeadlinePassed`, or what the work throws.
+    /// Runs `work` until the deadline; throws `DeadlinePassed`, or what the work throws.
     func wait<Value: Sendable>(for work: @escaping @Sendable () async throws -> Value) async throws -> Value {
         try await withDeadline(max(.zero, instant - .now), work)
     }

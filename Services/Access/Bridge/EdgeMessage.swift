@@ -2,7 +2,7 @@ import Foundation
 import RabbitMQ
 import Web
 
-/// What the bridge publishes in a device's name: the messages of any other hardware.
+/// A message that the bridge publishes in a device's name, in the format that other hardware sends itself.
 enum EdgeMessage: Sendable, Equatable {
     case readings([BridgedReading])
     case status(GateStatus)
@@ -29,7 +29,7 @@ enum EdgeMessage: Sendable, Equatable {
 }
 
 extension BridgeProblem {
-    /// In Russian, as a device would write it.
+    /// The problem's Russian text, for the `problem` field of a status.
     var text: String {
         let text = GateVerdict.catalogue.text(english, .russian)
         switch self {

@@ -6,9 +6,9 @@ import Synchronization
 /// A school's controllers share one address, so one that has a wrong password must not shut out the others.
 final class FailedSignIns: Sendable {
     static let mostOfOneName = 10
-    /// Beyond this an address may use only the names with which it has signed in before.
+    /// Failed sign-ins a minute after which an address may use only the names with which it has signed in before.
     static let mostOfOneAddress = 100
-    /// Of each table.
+    /// The size limit of each in-memory table of callers.
     private static let mostEntries = 20_000
 
     struct Caller: Hashable {

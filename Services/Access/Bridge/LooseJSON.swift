@@ -6,7 +6,7 @@ struct Lenient<Value: Decodable & Sendable>: Decodable, Sendable {
 
     init(from decoder: any Decoder) { value = try? decoder.singleValueContainer().decode(Value.self) }
 
-    /// Reads a body. Bytes that are not UTF-8 spoil only the text in which they stand.
+    /// Decodes a JSON body. Bytes that are not UTF-8 spoil only the string that contains them.
     static func read(_ body: [UInt8]) -> Value? {
         try? JSONDecoder().decode(Value.self, from: Data(String(decoding: body, as: UTF8.self).utf8))
     }
@@ -14,7 +14,7 @@ struct Lenient<Value: Decodable & Sendable>: Decodable, Sendable {
 
 /// A whole number or a short text, each of which firmware may write as the other.
 struct LooseScalar: Decodable, Sendable {
-    /// Nil for any other value.
+    /// The value as text; nil unless it is a whole number or a short printable string.
     let text: String?
 
     private static let mostBytes = 64

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Keeps a device that calls every second from sending the same status as often. Forgetting it costs one more status.
+/// Suppresses repeats of the same status from a device that calls every second. Losing it costs one extra status.
 final class SentStatuses: Sendable {
     /// An unchanged status is repeated after this time, as a sign of life.
     private static let pause: TimeInterval = 30

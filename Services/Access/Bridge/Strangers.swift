@@ -1,13 +1,13 @@
 import Foundation
 import Synchronization
 
-/// Chooses, in each process, which calls that name no device are told to operators. Anybody can make such calls, so few are.
+/// Limits, in each process, how many calls that name no device are reported to operators; anybody can make them.
 final class Strangers: Sendable {
     static let mostToldInMinute = 20
     private static let mostChallenged = 20_000
 
     private struct Callers {
-        /// They were asked for a password and have not given one since.
+        /// The callers that were asked for a password and have not given one since.
         var challenged: Set<FailedSignIns.Caller> = []
         var minute = 0
         var told: Set<FailedSignIns.Caller> = []
@@ -15,9 +15,9 @@ final class Strangers: Sendable {
 
     private let callers = Mutex(Callers())
 
-    /// Notes a call without a password. HTTP Basic begins with one, so only the next shows that the caller has none.
+    /// Records a call without a password, and returns whether this caller was already asked for one.
     ///
-    /// - Returns: whether it was asked before.
+    /// HTTP Basic begins with such a call, so only a second one shows that the caller has no password.
     func challenge(_ caller: FailedSignIns.Caller) -> Bool {
         callers.withLock { callers in
             if callers.challenged.count >= Self.mostChallenged { callers.challenged.removeAll() }
@@ -27,7 +27,7 @@ final class Strangers: Sendable {
 
     func signedIn(_ caller: FailedSignIns.Caller) { callers.withLock { _ = $0.challenged.remove(caller) } }
 
-    /// Whether to tell of a caller now; if so, it counts as told for this minute.
+    /// Whether to report a caller now; if so, it counts as reported for this minute.
     func claim(_ caller: FailedSignIns.Caller, at now: Date) -> Bool {
         callers.withLock { callers in
             let minute = Int(now.timeIntervalSince1970 / 60)

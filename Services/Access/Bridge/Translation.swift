@@ -7,9 +7,9 @@ struct BridgedReading: Encodable, Sendable, Equatable {
         case passed, refused, abandoned
     }
 
-    /// Made of the event alone, so that a repeat has the same in whatever batch it comes.
+    /// The deduplication key, made of the event alone so that a repeat has the same key in any batch.
     let key: String
-    /// Without an offset it is the school's local time. Nil when the device's clock showed no real date.
+    /// The time in ISO 8601, school-local if it has no offset; nil when the device's clock showed no real date.
     let at: String?
     var card: String?
     var form: String?
@@ -18,11 +18,11 @@ struct BridgedReading: Encodable, Sendable, Equatable {
     var result = Result.passed
 }
 
-/// What the records of one call come to.
+/// The readings translated from the records of one call, and the count of unreadable records.
 struct Translation: Sendable, Equatable {
     private(set) var readings: [BridgedReading] = []
     var unreadable = 0
-    /// Of each reading, by the device's clock.
+    /// The day of each reading, by the device's clock.
     private(set) var days: [Day?] = []
 
     mutating func add(_ reading: BridgedReading, of day: Day?) {

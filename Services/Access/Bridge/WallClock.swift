@@ -4,10 +4,10 @@ import Kernel
 /// A time as controllers write it: `2026-12-01 08:05:11`, in the school's zone.
 struct WallClock: Sendable, Equatable {
     let text: String
-    /// Nil for digits that are no real date and time, as a clock may show after a loss of power.
+    /// The date; nil for digits that are no real date and time, as a clock may show after a loss of power.
     let day: Day?
 
-    /// Nil for any other shape.
+    /// Parses `YYYY-MM-DD hh:mm:ss`; returns nil for any other shape.
     init?(_ text: String) {
         let bytes = Array(text.utf8)
         let shape = Array("0000-00-00 00:00:00".utf8)

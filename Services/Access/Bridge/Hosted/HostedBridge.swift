@@ -28,7 +28,7 @@ struct HostedBridge: ServiceLifecycle.Service {
     }
 }
 
-/// Reads the bridge's devices ahead of their calls, and deletes memories that no device needs.
+/// A scheduled job that preloads the bridge's devices and deletes the memories of retired or silent ones.
 struct TendBridge: RepeatedWork {
     static let name = "memories of controllers"
 

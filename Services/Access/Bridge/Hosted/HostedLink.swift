@@ -6,9 +6,10 @@ import Postgres
 import RabbitMQ
 import Synchronization
 
-/// The bridge's link inside Access: devices, lists and memories are in the database, and messages leave under Access's own user.
+/// The bridge's link inside Access: devices, lists and memories are in the database.
 ///
-/// Any copy of Access may get any call. What a copy keeps for itself only saves reading, or stands in while the database is away.
+/// Messages are published under Access's own broker user.
+/// Any instance may get any call, so its caches only save reading, or stand in while the database is down.
 final class HostedLink: BridgeLink {
     typealias Publish = @Sendable ([BrokerMessage]) async throws -> Void
 
@@ -26,7 +27,7 @@ final class HostedLink: BridgeLink {
     /// A device that was retired or renamed during its call.
     private struct Gone: Error {}
 
-    /// How long a sign-in waits for the database before it goes by what was last read. It leaves time to let somebody out.
+    /// How long a sign-in waits for the database before it uses the cached devices; leaves time to let a person out.
     private static let signInPatience = Duration.milliseconds(700)
 
     let statuses = SentStatuses()
@@ -44,7 +45,7 @@ final class HostedLink: BridgeLink {
         send = publish
     }
 
-    /// Reads every device that calls the bridge, so that each can sign in when the database is away at its first call to this copy.
+    /// Caches every bridged device, so that each can sign in even if the database is down at its first call here.
     func readAllDevices() async throws {
         let all = try await database.read { try Self.known(try Device.all(in: $0), in: $0) }
         known.withLock { $0 = Dictionary(all.map { ($0.device.name, $0) }, uniquingKeysWith: { first, _ in first }) }

@@ -1,7 +1,9 @@
 import Foundation
 import Postgres
 
-/// A device's row of `controller_memory`. Each half has a revision, so that a copy of Access reads only what another has changed.
+/// A device's row of `controller_memory`.
+///
+/// List and state each have a revision, so that an instance of Access rereads only what another has changed.
 struct StoredMemory: Sendable {
     private(set) var memory = ControllerMemory()
     private var listRevision: UUID?
@@ -10,7 +12,9 @@ struct StoredMemory: Sendable {
     /// How long the memory of a device that does not call is kept. It holds numbers of cards.
     private static let term: TimeInterval = 30 * 86_400
 
-    /// Reads it, and keeps others from it until the transaction ends. An advisory lock writes nothing, so neither does an idle call.
+    /// Reads a device's memory and locks it until the transaction ends.
+    ///
+    /// The lock is advisory, so an idle call writes nothing.
     static func locked(of device: UUID, cached: StoredMemory?, in tx: borrowing Transaction) throws -> StoredMemory {
         try tx.execute("select pg_advisory_xact_lock(hashtext('controller_memory'), hashtext(\(device.uuidString)))")
         let row = try tx.first(
@@ -27,7 +31,7 @@ struct StoredMemory: Sendable {
         return StoredMemory(memory: memory, listRevision: listRevision, stateRevision: stateRevision)
     }
 
-    /// Writes the halves that have changed.
+    /// Writes the list and the state, each only if it has changed.
     mutating func save(_ changed: ControllerMemory, of device: UUID, in tx: borrowing Transaction) throws {
         func json(_ value: some Encodable) throws -> String { String(decoding: try JSONEncoder().encode(value), as: UTF8.self) }
         let isNew = listRevision == nil
@@ -59,6 +63,6 @@ struct StoredMemory: Sendable {
             "delete from controller_memory m using device d where d.id = m.device_id and (d.ended or m.changed_at < \(now - term))")
     }
 
-    /// After the database has gone back in time, controllers hold cards that it no longer knows of.
+    /// Deletes all memories after a restore from backup, when controllers hold cards that the database does not know.
     static func forgetAll(in tx: borrowing Transaction) throws { try tx.execute("delete from controller_memory") }
 }

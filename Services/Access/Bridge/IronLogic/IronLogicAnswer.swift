@@ -1,14 +1,15 @@
 import Foundation
 import Kernel
 
-/// What an IronLogic controller is answered. It is written by hand: its length is counted in advance, and firmware ignores a command
-/// that has a field too many.
+/// The JSON answer to an IronLogic controller.
+///
+/// It is built by hand: its length is counted in advance, and firmware ignores a command with an extra field.
 struct IronLogicAnswer: Sendable {
     /// The controller takes a packet of 2 kB, which may include the HTTP head.
     static let mostBytes = 1850
-    /// Of `date`, `interval` and a reply of `set_active`.
+    /// The bytes reserved for `date`, `interval` and a `set_active` reply.
     private static let frameBytes = 140
-    /// The controller compares only the low three bytes of the card.
+    /// The card flag that makes the controller compare only the low three bytes.
     private static let shortCode = "32"
     static let freeMode: Int64 = 2
 
@@ -20,7 +21,7 @@ struct IronLogicAnswer: Sendable {
             commandSize: 66, additionSize: 44, removalSize: 24)
     }
 
-    /// Twelve hexadecimal digits; nil for a number that needs more.
+    /// Returns a card number as twelve hexadecimal digits; nil if it needs more.
     static func card(_ number: UInt64) -> String? {
         let digits = String(number, radix: 16, uppercase: true)
         return digits.count <= 12 ? String(repeating: "0", count: 12 - digits.count) + digits : nil

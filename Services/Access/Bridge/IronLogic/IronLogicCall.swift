@@ -1,11 +1,11 @@
 import Foundation
 import Kernel
 
-/// What an IronLogic controller says in one POST of WEB-JSON.
+/// The parsed messages of one WEB-JSON POST from an IronLogic controller.
 struct IronLogicCall: Sendable, Equatable {
     struct Question: Sendable, Equatable {
         let id: Int64
-        /// Nil if it cannot be read.
+        /// The card's number; nil if it is unreadable.
         let card: String?
         let direction: Direction?
     }
@@ -17,31 +17,31 @@ struct IronLogicCall: Sendable, Equatable {
 
     struct Events: Sendable, Equatable {
         let id: Int64
-        /// How many of them are dealt with, unreadable ones too.
+        /// How many events of the message were handled, unreadable ones included.
         let count: Int
     }
 
-    /// What the last fire event says.
+    /// The state of the fire input according to the call's last fire event.
     enum FireInput: Sendable, Equatable {
         case on, off
-        /// It went on some time ago. The rest of the backlog may tell that it is over.
+        /// The input went on some time ago; later events of the backlog may show that it is off again.
         case wasOn
     }
 
-    /// Their replies leave room for commands. The controller repeats what gets none.
+    /// The most replies in one answer, which leaves room for commands. The controller repeats unanswered messages.
     static let mostReplies = 12
-    /// Of one call; the controller sends the others again.
+    /// The most events taken from one call; the controller sends the rest again.
     static let mostEvents = 500
 
     private(set) var serial: String?
-    /// The message to answer with `set_active`.
+    /// The ID of the message to answer with `set_active`.
     private(set) var activation: Int64?
-    /// It has started without being active, so it may have been reset.
+    /// Whether the controller started up inactive, and so may have been reset.
     private(set) var hasStartedInactive = false
     private(set) var hasStarted = false
-    /// What it says of its readers when it starts, in lower case. Older firmware says nothing.
+    /// The reader protocol that the controller reports at start-up, in lower case; nil with older firmware.
     private(set) var readerProtocol: String?
-    /// A ping says that no events are waiting.
+    /// Whether the call has a ping, which means that no events are waiting.
     private(set) var hasPinged = false
     private(set) var mode: Int64?
     private(set) var questions: [Question] = []
@@ -72,7 +72,7 @@ struct IronLogicCall: Sendable, Equatable {
         private enum CodingKeys: String, CodingKey {
             case id, operation, active, mode, card, reader, success, events
             case readerProtocol = "reader_protocol"
-            /// As the maker's document prints it.
+            /// The key with a trailing space, as the maker's document prints it.
             case spacedSuccess = "success "
         }
     }
@@ -109,7 +109,7 @@ struct IronLogicCall: Sendable, Equatable {
         }
     }
 
-    /// Whether it brings anything beside questions. Those are answered without touching the memory.
+    /// Whether the call has anything besides questions, which are answered without the controller's memory.
     var needsMemory: Bool { questions.isEmpty || activation != nil || hasPinged || !confirmations.isEmpty || !events.isEmpty }
 
     private mutating func take(_ event: Event?, from device: BridgedDevice, now: Date) {
@@ -131,18 +131,20 @@ struct IronLogicCall: Sendable, Equatable {
         translation.add(reading, of: time.day)
     }
 
-    /// Twelve digits in upper case.
+    /// Returns a sent card number as twelve upper-case hexadecimal digits; nil if it is unreadable.
     private static func card(_ sent: LooseScalar?) -> String? {
         guard let text = sent?.text, text.allSatisfy(\.isHexDigit), let number = UInt64(text, radix: 16) else { return nil }
         return IronLogicAnswer.card(number)
     }
 
-    /// The codes of events. Of a pair the even one is the way in.
+    /// IronLogic's event codes. They come in pairs, of which the even one is an entry.
     private enum Code {
         static let restart: Int64 = 20
         static let fire: Int64 = 38
 
-        /// Nil for an event that is no reading. One passage is told as «opened» and then as «passed», and only one of them may count.
+        /// Returns the reading's result for an event code; nil for an event that is no reading.
+        ///
+        /// One passage is reported as «opened» and then as «passed», and only one of the two may count.
         static func result(of code: Int64, hasPassageSensor: Bool) -> BridgedReading.Result? {
             switch code {
             // Unknown card, not allowed, door locked, airlock occupied, anti-passback.

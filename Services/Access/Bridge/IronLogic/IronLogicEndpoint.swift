@@ -13,7 +13,7 @@ struct IronLogicEndpoint {
 
     private static let mostBytes = 256 << 10
 
-    /// What a call has come to in the memory.
+    /// The result of applying a call to the controller's memory: the commands to send and the status to report.
     private struct Turn: Sendable {
         let commands: [NumberedCommand]
         let isOnline: Bool
@@ -53,7 +53,7 @@ struct IronLogicEndpoint {
         return BridgeReply(json: answer.json(clock: WallClock(bridge.clock(), in: device.zone), interval: interval))
     }
 
-    /// Without an answer from Access the way out is open, and the way in follows the last list.
+    /// Whether a card may pass. If Access does not answer, exit is allowed and entry follows the last allow-list.
     private func grants(_ question: IronLogicCall.Question, at device: BridgedDevice) async throws -> Bool {
         let form = CardNumber.Notation.hex12.rawValue
         if let answer = await bridge.answer(
@@ -70,7 +70,7 @@ struct IronLogicEndpoint {
         return IronLogicAnswer.opens(question.card ?? "", by: list, on: device.zone.day(of: call.now))
     }
 
-    /// Nil if the memory cannot be reached.
+    /// Applies a call to the controller's memory and plans the commands; nil if the memory cannot be reached.
     private func takeTurn(_ said: IronLogicCall, of device: BridgedDevice, room: Int, by deadline: CallDeadline) async -> Turn? {
         let (link, now) = (bridge.link, call.now)
         var turn: Turn?
@@ -103,7 +103,7 @@ struct IronLogicEndpoint {
             readerProtocol: memory.state.readerProtocol)
     }
 
-    /// Tells of a fire input that is still on at the end of a backlog.
+    /// Publishes a fire status for a fire input that is still on at the end of a backlog.
     private func tellFire(of device: BridgedDevice, by deadline: CallDeadline) async {
         let link = bridge.link
         await succeeds(device) {

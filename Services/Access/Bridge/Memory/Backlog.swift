@@ -1,16 +1,16 @@
 import Foundation
 import Kernel
 
-/// Where a call stands in a log that takes many calls, so that its first record has a neighbour too.
+/// What is remembered between the calls of a long log, so that a call's first record has a predecessor too.
 struct Backlog: Codable, Sendable, Equatable {
-    /// Whether the record before its first one was old.
+    /// Whether the record before this call's first one was old.
     let followsOld: Bool
     private let endsOld: Bool
-    /// Of its first record. It tells a call that is repeated from the next one.
+    /// The time of the call's first record, which tells a repeated call from the next one.
     private let firstTime: String?
     private let calledAt: Date
 
-    /// After so long the log has been sent, and what comes is new.
+    /// The pause between calls after which the log counts as fully sent, and further records as new.
     private static let longestPause: TimeInterval = 600
 
     init(_ call: Translation, after earlier: Backlog?, at now: Date, today: Day) {
@@ -24,6 +24,6 @@ struct Backlog: Codable, Sendable, Equatable {
         calledAt = now
     }
 
-    /// Whether the next call goes on from an old record.
+    /// Whether a call arriving now would follow an old record.
     func isAmongOld(at now: Date) -> Bool { endsOld && now < calledAt + Self.longestPause }
 }

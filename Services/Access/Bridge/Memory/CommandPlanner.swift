@@ -5,27 +5,27 @@ import Kernel
 ///
 /// The order is fire mode, removals, new cards, cards in doubt, strays. So a blocked card waits for one call while thousands are loading.
 struct CommandPlanner {
-    /// What a make is like.
+    /// How a make of device stores cards, and how large its commands are.
     struct Dialect: Sendable {
-        /// The slot of a card, and what it is to hold.
+        /// Returns the key under which the device stores a card, and the value stored there.
         let slot: @Sendable (_ user: Int, _ number: UInt64) -> (slot: String, content: String)?
-        /// Whether it understands `clear`, `setFree` and `setOnline`, and takes many cards in one command.
+        /// Whether the make understands `clear`, `setFree` and `setOnline`, and takes many cards in one command.
         let isController: Bool
-        /// What each takes of the room in an answer.
+        /// The room in an answer taken by one command, and below by one added or removed card.
         let commandSize: Int
         let additionSize: Int
         let removalSize: Int
     }
 
-    /// When a controller has refused so often to remove a card, it is cleared and filled anew.
+    /// The number of failed removals of a card after which the controller is cleared and refilled.
     private static let mostRemovalFailures = 5
-    /// So many cards can be removed and written in another form within one answer.
+    /// How many cards can be removed and rewritten in another form within one answer.
     private static let mostReplacedAtOnce = 20
 
     let dialect: Dialect
     let device: BridgedDevice
     let now: Date
-    /// What is left of the answer.
+    /// The room left in the answer, in the units of the dialect's sizes.
     var room: Int
     private var commands: [NumberedCommand] = []
 
@@ -36,7 +36,9 @@ struct CommandPlanner {
         self.now = now
     }
 
-    /// Whether a controller is to ask at every card. While its cards are written it does, so that nobody waits for his.
+    /// Whether a controller should ask the server at every card.
+    ///
+    /// It also does while its cards are being written, so that nobody has to wait for a card to load.
     static func wantsOnline(_ device: BridgedDevice, _ memory: ControllerMemory) -> Bool {
         device.settings.asksOnline || memory.list.version > 0 && (memory.state.isRefilling || !memory.state.isKnown)
     }
@@ -58,7 +60,9 @@ struct CommandPlanner {
         return commands
     }
 
-    /// What each slot should hold, unless the controller has confirmed just that: then its version is confirmed.
+    /// Returns what each slot should hold; nil without a list, or if the controller has confirmed exactly that.
+    ///
+    /// In the latter case the list's version is marked as confirmed.
     private func compare(_ memory: inout ControllerMemory) -> [String: String]? {
         guard memory.list.version > 0 else { return nil }
         let settled = ControllerState.Settled(stamp: memory.list.stamp, day: device.zone.day(of: now))
@@ -88,7 +92,7 @@ struct CommandPlanner {
         pack(surplus.filter { held[$0] == ControllerState.stray }, adding: nil, &state)
     }
 
-    /// - Returns: whether the command is sent.
+    /// Adds a command without slots to the answer if it is needed, due and fits; returns whether it was added.
     @discardableResult
     private mutating func set(_ command: ControllerCommand, isDone: Bool, _ state: inout ControllerState) -> Bool {
         let failure = state.failures[command.subject ?? ""]

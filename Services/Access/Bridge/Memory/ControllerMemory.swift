@@ -3,17 +3,17 @@ import Kernel
 
 /// All that the bridge remembers of one device. No make tells reliably which cards it holds, so the bridge keeps that record.
 struct ControllerMemory: Sendable, Equatable {
-    /// The cards that should open. It changes seldom, and is stored apart from the rest.
+    /// The allow-list. It seldom changes, and is stored apart from `state`.
     var list = ReceivedList()
     var state = ControllerState()
 
-    /// The version to name in a status; nil for a device without a list.
+    /// Returns the list version to report in the device's status; nil for a device without a list.
     func confirmedVersion(of device: BridgedDevice) -> Int64? {
         guard device.settings.keepsList else { return nil }
         return list.version == 0 ? 0 : state.confirmedVersion
     }
 
-    /// Forgets a list that the device's settings have made worthless.
+    /// Discards the allow-list if the device's settings now have another card format, or no list.
     mutating func follow(_ settings: DeviceSettings) {
         let format = settings.keepsList ? settings.cards : nil
         guard list.format != format else { return }
@@ -25,11 +25,11 @@ struct ControllerMemory: Sendable, Equatable {
 
 /// A device's allow-list, put together from the messages of Access.
 struct ReceivedList: Codable, Sendable, Equatable {
-    /// How its cards are written; nil for a device that keeps no list.
+    /// The format of the list's card numbers; nil for a device that keeps no list.
     var format: CardFormat?
-    /// 0 until a whole list has come.
+    /// The list's version; 0 until a whole list has arrived.
     private(set) var version: Int64 = 0
-    /// New with every change of the entries.
+    /// A random value that is replaced whenever the entries change.
     private(set) var stamp: UUID?
     private(set) var entries: Set<GateList.Entry> = []
     /// The parts of a message that is not complete yet.
@@ -39,9 +39,9 @@ struct ReceivedList: Codable, Sendable, Equatable {
 
     init(format: CardFormat? = nil) { self.format = format }
 
-    /// Takes one part of a message.
+    /// Takes one part of a list message, and applies the message once all its parts have arrived.
     ///
-    /// - Returns: false if changes before it are missing, and have to be asked for.
+    /// - Returns: false if earlier changes are missing and have to be requested.
     @discardableResult
     mutating func take(_ part: GateList) -> Bool {
         guard format != nil, part.version > 0, part.parts <= Self.mostParts, part.part >= 1, part.part <= part.parts else { return true }

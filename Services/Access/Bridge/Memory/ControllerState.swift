@@ -1,15 +1,15 @@
 import Foundation
 import Kernel
 
-/// What a controller is told, whatever its make. A slot is what the make stores a card under: its number, or a user's.
+/// A command to a controller of any make. A slot is the key of a stored card: its number, or a user's number.
 enum ControllerCommand: Codable, Sendable, Equatable {
     case clear
-    /// What each slot is to hold.
+    /// Stores cards: the content for each slot.
     case add([String: String])
     case remove([String])
-    /// Everybody passes, or cards decide again.
+    /// Lets everybody pass (true), or checks cards again (false).
     case setFree(Bool)
-    /// It asks at every card, or decides by itself.
+    /// Makes the controller ask the server at every card (true), or decide by itself (false).
     case setOnline(Bool)
 
     var slots: [String] {
@@ -62,11 +62,11 @@ struct ControllerState: Codable, Sendable, Equatable {
         let day: Day
     }
 
-    /// In `held`: the slot may hold anything.
+    /// The value in `held` of a slot whose content is unknown.
     static let doubt = "?"
-    /// In `held`: the bridge has no record of writing the slot, and empties it when all else is done.
+    /// The value in `held` of a slot that the bridge has no record of writing; such slots are emptied last.
     static let stray = "~"
-    /// After so many calls without a confirmation the installer is told.
+    /// The number of unconfirmed answers after which a problem is reported to the installer.
     static let mostUnanswered = 3
     private static let mostSent = 300
     /// After this time another bridge may have served the controller.
@@ -77,20 +77,20 @@ struct ControllerState: Codable, Sendable, Equatable {
     var held: [String: String] = [:]
     /// False while the controller may hold cards that `held` does not name.
     var isKnown = false
-    /// Whether cards that should open may be missing from it in numbers.
+    /// Whether many cards that should open may be missing from the controller.
     var isRefilling = false
     var settled: Settled?
-    /// By slot, or by the subject of a command without slots.
+    /// Failed commands by slot, or by `subject` for a command without slots.
     var failures: [String: Failure] = [:]
     private(set) var sent: [NumberedCommand] = []
-    /// Answers with commands since the last confirmation.
+    /// The number of answers with commands since the last confirmation.
     var unanswered = 0
-    /// Whether the bridge has opened it for everybody; nil in doubt.
+    /// Whether the bridge has set the controller to let everybody pass; nil while unconfirmed.
     var isFree: Bool? = false
     var isOnline: Bool?
-    /// The school's mode.
+    /// Whether the school is in fire mode.
     var isFire = false
-    /// A backlog has told of a fire input, and not yet of its end.
+    /// Whether a backlog showed the fire input on, with no end yet, and this is still to be published.
     var hasUntoldFire = false
     /// When a terminal last had fewer users than it had confirmed.
     var miscountedAt: Date?
@@ -101,7 +101,7 @@ struct ControllerState: Codable, Sendable, Equatable {
     /// The last call that brought records of earlier days, or without a time.
     var backlog: Backlog?
     private var serial: String?
-    /// To the hour, so that an idle call changes nothing.
+    /// The time of the last call, updated at most hourly, so that an idle call changes nothing.
     private var calledAt: Date?
     private var lastID: Int?
 
@@ -120,7 +120,7 @@ struct ControllerState: Codable, Sendable, Equatable {
         if silence ?? .infinity > 3600 { calledAt = now }
     }
 
-    /// Has every card written again, without taking any away first.
+    /// Marks every held card as in doubt, so that all are rewritten without being removed first.
     mutating func doubtCards() {
         held = held.mapValues { $0 == Self.stray ? $0 : Self.doubt }
         sent.removeAll { !$0.command.slots.isEmpty }
@@ -131,7 +131,7 @@ struct ControllerState: Codable, Sendable, Equatable {
         (held, failures, sent, settled, isKnown, isRefilling) = ([:], [:], [], nil, false, false)
     }
 
-    /// Gives a command its number, and puts in doubt what it touches.
+    /// Numbers a command, records it as sent, and marks the slots or mode that it changes as in doubt.
     mutating func send(_ command: ControllerCommand) -> NumberedCommand {
         switch command {
         case .clear: doubtCards()
@@ -154,7 +154,7 @@ struct ControllerState: Codable, Sendable, Equatable {
     /// The command that waits for its confirmation under a number.
     func command(_ id: Int) -> ControllerCommand? { sent.first { $0.id == id }?.command }
 
-    /// Takes the controller's word on a command. An unknown number means nothing.
+    /// Applies the outcome that the controller reports for a command. An unknown ID is ignored.
     mutating func confirm(_ id: Int, _ outcome: Outcome, at now: Date) {
         guard let index = sent.firstIndex(where: { $0.id == id }) else { return }
         let command = sent.remove(at: index).command
@@ -174,7 +174,7 @@ struct ControllerState: Codable, Sendable, Equatable {
         }
     }
 
-    /// The worst that is wrong at present.
+    /// The controller's most serious current problem, if any.
     var problem: BridgeProblem? {
         if isInAccessControlMode == true { return .accessControlMode }
         if unanswered >= Self.mostUnanswered { return .noConfirmation }
@@ -184,7 +184,9 @@ struct ControllerState: Codable, Sendable, Equatable {
         return failures.isEmpty ? nil : .additionsRefused
     }
 
-    /// What failed is tried again at once, then after pauses that double. Whatever lets people out or keeps a card out waits least.
+    /// Records a failed command, to be retried at once and then after pauses that double.
+    ///
+    /// Mode changes and removals, which let people out or keep a card out, have the shortest pauses.
     private mutating func fail(_ command: ControllerCommand, isFull: Bool, at now: Date) {
         let (isRemoval, longest): (Bool, TimeInterval) =
             switch command {
@@ -199,9 +201,9 @@ struct ControllerState: Codable, Sendable, Equatable {
         }
     }
 
-    /// What the confirmation of an earlier command still proves once a later one is sent; nil if nothing.
+    /// Returns the part of an earlier command that a later one does not override; nil if nothing remains.
     ///
-    /// A repeat leaves the earlier one valid, or a controller that confirms one call late would never get on.
+    /// A repeat leaves the earlier one valid, or a controller that confirms one call late would never make progress.
     private static func rest(of earlier: ControllerCommand, after later: ControllerCommand) -> ControllerCommand? {
         let rest: ControllerCommand
         switch (earlier, later) {

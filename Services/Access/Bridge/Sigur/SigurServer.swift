@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 
-/// A school's Sigur server, which calls for all of its access points, and the translation of what it says.
+/// A school's Sigur server, which calls for all of its access points, and the translation of its calls.
 struct SigurServer: Sendable {
     struct Decision: Decodable, Sendable {
         let keyHex, accessPoint, direction: LooseScalar?
@@ -15,23 +15,25 @@ struct SigurServer: Sendable {
         let logs: [Lenient<Log>]
     }
 
-    /// What a batch of passages comes to.
+    /// The result of translating a batch of passages.
     struct Batch: Sendable, Equatable {
-        /// By the name of the device.
+        /// The readings by device name.
         var translations: [String: Translation] = [:]
         var unknownPoints: Set<Int64?> = []
         /// The highest `logId` that is dealt with. Any lower answer brings the same batch again without end.
         var confirmed: Int64 = 0
     }
 
-    /// Of one call; the server sends the others again.
+    /// The most log entries taken from one call; the server sends the rest again.
     static let mostLogs = 2000
 
-    /// The device with whose name and password it signs in.
+    /// The device with whose name and password the server signs in.
     let device: BridgedDevice
     let points: [BridgedDevice]
 
-    /// The device that an access point is. One that signs in without a number of its own stands for all that have no other.
+    /// Returns the device registered for an access point's number.
+    ///
+    /// If the signing-in device has no number, it stands for all access points without a device of their own.
     func device(at point: LooseScalar?) -> BridgedDevice? {
         let serial = point?.number.map(String.init)
         let isOnlyOne = serial == nil && points.isEmpty
@@ -39,7 +41,9 @@ struct SigurServer: Sendable {
             ?? (device.settings.serial == nil || device.settings.serial == serial || isOnlyOne ? device : nil)
     }
 
-    /// Sigur's database has 1 for out and 2 for in. That its JSON has too is assumed, hence the setting that swaps them.
+    /// Converts Sigur's direction: 1 is out, 2 is in.
+    ///
+    /// That is known of its database and only assumed of its JSON, hence the setting that swaps them.
     static func direction(_ sent: LooseScalar?, at device: BridgedDevice) -> Direction? {
         device.settings.way([1: .left, 2: .entered][sent?.number])
     }

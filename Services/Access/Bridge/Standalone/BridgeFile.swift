@@ -6,7 +6,7 @@ import Service
 
 /// The configuration of a bridge that runs alone. `deploy/manual/controllers.md` describes it.
 struct BridgeFile: Sendable {
-    /// A device, with what it signs in with at the broker.
+    /// A device with its credentials at the broker.
     struct Entry: Sendable {
         let device: BridgedDevice
         let user: String
@@ -16,12 +16,12 @@ struct BridgeFile: Sendable {
     let configuration: ServiceConfiguration
     let options: BridgeOptions
     let folder: URL
-    /// Without a user of its own.
+    /// The broker's connection settings without a user; each device signs in as its own.
     let broker: BrokerConfiguration
     let place: BrokerPlace
     let devices: [Entry]
 
-    /// Stands in a device's lines once its password is no longer known.
+    /// The placeholder in a device's YAML lines for a password that is no longer known.
     private static let missingPassword = "…"
 
     private static let settings =
@@ -40,7 +40,7 @@ struct BridgeFile: Sendable {
         ]
     }
 
-    /// - Throws: `ConfigurationRefused`, with every fault of the devices at once.
+    /// Reads the file; throws `ConfigurationRefused` with all faults of the devices at once.
     init(path: String, environment: [String: String]) async throws {
         let keys = try await ServiceConfiguration.keys(in: path).map { $0.split(separator: ".") }
         let names = Set(keys.filter { $0.count == 3 && $0[0] == "devices" }.map { String($0[1]) }).sorted()

@@ -6,14 +6,14 @@ import Synchronization
 
 /// One device at the broker, under its own name and password: it publishes `device.<name>.*` and subscribes to `gate.<name>.*`.
 final class GateConnection: Sendable {
-    /// An answer could not arrive.
+    /// Thrown for a question while the subscription is down, since no answer could arrive.
     private struct NotListening: Error {}
 
     let device: BridgedDevice
     let file: MemoryFile
     private let exchange: String
     private let publisher: Publisher
-    /// Questions do not wait behind a backlog.
+    /// A separate publisher, so that questions do not wait behind a backlog of readings.
     private let questions: Publisher
     private let consumer: Consumer
     private let statuses: SentStatuses
@@ -39,14 +39,14 @@ final class GateConnection: Sendable {
         self.logger = logger
     }
 
-    /// Why it does not hear from the broker; nil while it does.
+    /// Why the device's subscription to the broker is down; nil while it works.
     var trouble: String? { consumer.status.trouble }
 
     func publish(_ messages: [EdgeMessage]) async throws {
         try await publisher.publish(messages.map { try $0.brokerMessage(from: device.name, to: exchange) })
     }
 
-    /// Waits for the answer until the task is cancelled.
+    /// Publishes a question, and waits for its answer until the task is cancelled.
     func ask(_ question: GateQuestion) async throws -> GateAnswer {
         guard trouble == nil else { throw NotListening() }
         let (answers, answer) = AsyncStream.makeStream(of: GateAnswer.self)
@@ -57,7 +57,7 @@ final class GateConnection: Sendable {
         throw CancellationError()
     }
 
-    /// Takes what Access sends, until the task is cancelled.
+    /// Consumes Access's answers, lists and modes until the task is cancelled.
     func listen() async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.consumer.run() }

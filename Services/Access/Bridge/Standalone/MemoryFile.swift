@@ -6,7 +6,7 @@ import Synchronization
 final class MemoryFile: Sendable {
     private let listFile: URL
     private let stateFile: URL
-    /// Changes take turns here, off the threads of tasks, since they wait for the disk.
+    /// Serializes changes off the threads of tasks, since they wait for the disk.
     private let queue: DispatchQueue
     private let stored: Mutex<ControllerMemory>
 
@@ -44,7 +44,7 @@ final class MemoryFile: Sendable {
         return value
     }
 
-    /// After a loss of power the file is the old one or the new one, and once this returns the new one.
+    /// Replaces a file atomically and durably: a power loss leaves the old or the new file, after return the new one.
     private static func write(_ value: some Encodable, to file: URL) throws {
         let draft = file.appendingPathExtension("new")
         try JSONEncoder().encode(value).write(to: draft)

@@ -3,9 +3,10 @@ import Logging
 import Service
 import ServiceLifecycle
 
-/// The link of a bridge that runs alone: devices from its file, memories in its folder, and nothing but the broker to speak to.
+/// The standalone bridge's link: devices come from its file, memories are in its folder,
+/// and its only peer is the broker.
 ///
-/// It stores no readings. While the broker is away it acknowledges none, and the controllers keep them.
+/// It stores no readings. While the broker is down it acknowledges none, and the controllers keep them.
 struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
     private struct Disconnected: Error, CustomStringConvertible {
         let description: String
@@ -26,7 +27,7 @@ struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
             uniqueKeysWithValues: file.devices.map { ($0.device.name, GateConnection($0, of: file, statuses: statuses, logger: logger)) })
     }
 
-    /// For each device that does not hear from the broker, why.
+    /// A line with name and reason for each device whose subscription to the broker is down.
     var troubles: [String] { connections.compactMap { name, connection in connection.trouble.map { "\(name): \($0)" } }.sorted() }
 
     var readiness: ReadinessCheck {
@@ -62,7 +63,7 @@ struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
 
     func lastMemory(of device: BridgedDevice) -> ControllerMemory? { connections[device.name]?.file.memory }
 
-    /// Each connection tells it by itself: the broker may refuse one of them.
+    /// Publishes a refused call as a status on each matching device's own connection, as the broker may refuse one.
     func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async {
         await withDiscardingTaskGroup { group in
             for connection in connections.values where connection.device.settings.make == make {

@@ -5,7 +5,7 @@ import Hummingbird
 /// The paths below `/iclock/` that an attendance terminal calls.
 struct ZKTecoEndpoint {
     static let prefix = "/iclock/"
-    /// About 100,000 records, which is all that a terminal stores.
+    /// The size limit of an uploaded log: about 100,000 records, which is all that a terminal stores.
     private static let mostLogBytes = 4 << 20
     /// How far beyond the highest user of a list a terminal is searched for users of which there is no record.
     private static let strayMargin = 100
@@ -46,7 +46,7 @@ struct ZKTecoEndpoint {
         return BridgeReply(text: "OK")
     }
 
-    /// Without the `.aspx` that some firmware adds.
+    /// The path after `/iclock/`, without the `.aspx` that some firmware adds.
     private var action: Substring { call.path.dropFirst(Self.prefix.count).prefix { $0 != "." } }
 
     private var table: String { call.query("table")?.uppercased() ?? "" }
@@ -57,14 +57,14 @@ struct ZKTecoEndpoint {
             || table == "RTLOG" || table == "RTSTATE"
     }
 
-    /// An error leaves the records in the terminal.
+    /// Reports a problem and returns an error reply, which leaves the records in the terminal.
     private func refusal(_ problem: BridgeProblem, of device: BridgedDevice) async throws -> BridgeReply {
         try await call.discardBody()
         await bridge.report(problem, of: device, at: call.now)
         return BridgeReply(.notImplemented)
     }
 
-    /// Remembers the mode, for a terminal polls alike in both. The call does not depend on it.
+    /// Stores whether the terminal is in access-control mode, as it polls alike in both modes. Failure is ignored.
     private func noteMode(of device: BridgedDevice, isAccessControl: Bool) async {
         let link = bridge.link
         try? await withDeadline(.seconds(2)) {
@@ -100,8 +100,10 @@ struct ZKTecoEndpoint {
         await bridge.report(problem, list: version, of: device, at: now)
     }
 
-    /// A terminal is never cleared, for that would take its log and its own users too. Where its contents are not known, every
-    /// number of the list's range that should be empty is deleted instead.
+    /// Marks the terminal's possible stray users for deletion, and has all cards rewritten if users are missing.
+    ///
+    /// A terminal is never cleared, for that would take its log and its own users too.
+    /// Where its contents are not known, every number of the list's range that should be empty is deleted instead.
     private static func reconsider(_ memory: inout ControllerMemory, users: Int?, now: Date) {
         guard memory.list.version > 0 else { return }
         if !memory.state.isKnown, users != 0 {

@@ -4,7 +4,7 @@ import Kernel
 /// The texts of ZKTeco's attendance PUSH: tabs between fields, a line for each record.
 enum ZKTecoPush {
     static let commandsInAnswer = 50
-    /// They hold settings, names, photographs and biometrics, and no passages.
+    /// The tables whose uploads are discarded: they hold settings, names, photographs and biometrics, and no passages.
     static let unwantedTables: Set<String> = [
         "OPTIONS", "OPERLOG", "ERRORLOG", "ATTPHOTO", "BIODATA", "BIOPHOTO", "IDCARD", "USERINFO", "USERPIC", "FINGERTMP", "FACE",
     ]
@@ -39,9 +39,9 @@ enum ZKTecoPush {
             """
     }
 
-    /// Reads ATTLOG. Only user, time and status are taken: later fields tell of fingers, faces and temperature.
+    /// Parses ATTLOG into readings, and counts its records.
     ///
-    /// - Returns: also how many records there are.
+    /// Only user, time and status are taken: later fields are about fingers, faces and temperature.
     static func attendance(_ body: [UInt8], from device: BridgedDevice) -> (translation: Translation, count: Int) {
         var translation = Translation()
         let records = lines(of: body)
@@ -80,7 +80,7 @@ enum ZKTecoPush {
         }
     }
 
-    /// The answer to `getrequest`. A user gets no name.
+    /// Returns the answer to `getrequest`, a line for each command. Users are written without names.
     static func text(of commands: [NumberedCommand]) -> String {
         let lines = commands.flatMap { numbered -> [String] in
             switch numbered.command {
