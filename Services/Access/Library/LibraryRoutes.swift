@@ -8,7 +8,7 @@ import Postgres
 import Service
 import Web
 
-/// Every address of the school's library and who may use it.
+/// The routes of the school's library and their permissions.
 struct LibraryRoutes {
     let parts: Parts
 

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A book of a school's catalogue, with how many of it there are.
+/// A book of a school's catalogue, with the counts of its copies.
 struct Book: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
@@ -12,7 +12,7 @@ struct Book: Sendable, Equatable {
     /// How many copies are not lent.
     let free: Int
 
-    /// «Капитанская дочка», А. С. Пушкин.
+    /// The title and author in one line: «Капитанская дочка», А. С. Пушкин.
     var named: String { [facts.title, facts.author].filter { !$0.isEmpty }.joined(separator: ", ") }
 
     static func book(_ id: UUID, in tx: borrowing Transaction) throws -> Book? {
@@ -24,7 +24,7 @@ struct Book: Sendable, Equatable {
         try tx.first("select school_id from library_book where id = \(id)", as: UUID.self)
     }
 
-    /// These, by title.
+    /// Returns the books with these IDs, ordered by title.
     static func these(_ ids: [UUID], in tx: borrowing Transaction) throws -> [Book] {
         guard !ids.isEmpty else { return [] }
         return try found("where b.id = any(\(ids)) order by b.title, b.id", in: tx)
@@ -47,7 +47,7 @@ struct Book: Sendable, Equatable {
             .filter { BookFacts.plain($0.facts.title) == title }
     }
 
-    /// What has all words of a search in its title, author, subject or ISBN; everything, by title, when nothing is asked for.
+    /// Returns the books with all the search's words in title, author, subject or ISBN; all books for an empty search.
     ///
     /// A word may be part of a longer one, but a number is never part of a longer number.
     static func search(
@@ -70,7 +70,7 @@ struct Book: Sendable, Equatable {
         return try found("where b.school_id = \(school) and b.isbn = any(\(forms)) order by b.title, b.id", in: tx)
     }
 
-    /// The textbooks of one year, by subject.
+    /// Returns the textbooks for a grade, ordered by subject.
     static func textbooks(forGrade grade: Int, at school: UUID, in tx: borrowing Transaction) throws -> [Book] {
         try found(
             """
@@ -104,7 +104,7 @@ struct Copy: Sendable, Equatable {
     let id: UUID
     let bookID: UUID
     let number: String?
-    /// Who has it, and until when.
+    /// The person who has borrowed the copy until `dueOn`; nil if it is on the shelf.
     let reader: UUID?
     let dueOn: Day?
 

@@ -37,9 +37,9 @@ struct BookFacts: Sendable, Equatable {
     var title: String
     var author = ""
     var year: Int?
-    /// Digits alone; the last sign may be an X.
+    /// The ISBN without hyphens: digits, of which the last may be an X.
     var isbn: String?
-    /// Of a textbook.
+    /// The school subject of a textbook.
     var subject: String?
     var grades: Grades?
 
@@ -51,7 +51,7 @@ struct BookFacts: Sendable, Equatable {
     /// A stored row may have «й» as a letter and an accent, so queries compare with `normalize(words)`.
     static func plain(_ text: String) -> String { text.foldedWords.joined(separator: " ") }
 
-    /// `978-5-09-102534-7` as a scanner reads it; nil for what is no such number.
+    /// Returns the bare characters of an ISBN such as `978-5-09-102534-7`; nil if the text is no ISBN.
     static func isbn(_ written: String) -> String? {
         if let signs = ISBN.signs(of: written) { return signs }
         // A catalogue may have words beside it: «978-5-09-102534-7 (в пер.)».

@@ -27,7 +27,7 @@ struct BookInputs: Inputs, ReadableInput {
         return errors.messages.isEmpty ? facts : nil
     }
 
-    /// - Parameter facts: nil for a new book.
+    /// Renders the fields, filled from `facts`, which is nil for a new book.
     func fields(in form: FormRenderer, _ facts: BookFacts?) -> [Field] {
         [
             form.field(title, facts?.title), form.field(author, facts?.author), form.field(kind, facts?.kind ?? .textbook),

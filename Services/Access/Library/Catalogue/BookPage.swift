@@ -4,11 +4,11 @@ import Kernel
 import Postgres
 import Web
 
-/// One book as the librarian keeps it: its description, its copies, and who has them.
+/// The librarian's page of one book: its description, its copies, and who has borrowed them.
 struct BookPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: String
-        /// «7 «Б», Белова Маша, до 31 мая»; nil for what stands on the shelf.
+        /// The borrower and due date, «7 «Б», Белова Маша, до 31 мая»; nil for a copy on the shelf.
         let reader: String?
         let readerAddress: String?
         let end: Confirmation?
@@ -27,7 +27,7 @@ struct BookPage: Page {
     let lost: [LostBookRow]
     let address: String
     let fields: [Field]
-    /// Whether the form of `fields` is unfolded: it was refused.
+    /// Whether the edit form is shown expanded because it has errors.
     let isEditing: Bool
     let numbersField: Field
     let copiesField: Field
@@ -39,7 +39,7 @@ extension BookPage {
     }
 
     static let done = Input.choice("done", of: Done.allCases)
-    /// So many copies are shown, those that are lent first.
+    /// The most copies shown, lent ones first.
     private static let maximumRows = 200
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
@@ -87,7 +87,7 @@ extension BookPage {
 }
 
 extension Visit {
-    /// A reader as the librarian knows him: «7 «Б», Белова Маша».
+    /// Returns a reader's class and name for display: «7 «Б», Белова Маша».
     func name(_ reader: Reader) -> String {
         let place = reader.hasLeft ? tr("has left") : reader.isPupil ? reader.className?.description : tr("staff")
         return [place, reader.name?.listed].compactMap(\.self).joined(separator: ", ")

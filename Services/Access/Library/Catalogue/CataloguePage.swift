@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// What the library has, and what of it is free: for everybody of the school; the librarian adds to it here.
+/// The library's catalogue with the free copies, open to everybody at the school; the librarian adds books here.
 struct CataloguePage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let author: String
-        /// «учебник, 7–9 класс, 2023».
+        /// The book's kind, subject, grades and year: «учебник, 7–9 класс, 2023».
         let detail: String
         let free: String
         let isFree: Bool
@@ -19,7 +19,7 @@ struct CataloguePage: Page {
     }
 
     static let template = "library/catalogue"
-    /// So many are shown at once.
+    /// The most books shown at once.
     static let maximumRows = 60
 
     let title: String
@@ -38,7 +38,7 @@ struct CataloguePage: Page {
     let lists: String
     let loans: String
     let fields: [Field]
-    /// Whether the form of a new book is unfolded: it was refused, or no book was found.
+    /// Whether the form for a new book is shown expanded: it has errors, or no book was found.
     let isAdding: Bool
 }
 

@@ -6,9 +6,10 @@ import Postgres
 import Tables
 import Web
 
-/// A list of books, as libraries keep them: a title and what else is known of it, with inventory numbers or how many there are.
+/// Imports a library's list of books: a title and other details, with inventory numbers or a count of copies.
 ///
-/// Rows about one book are its deliveries and add up. Their sum is what the library has, so the same list again changes nothing.
+/// Rows about one book are its deliveries and add up.
+/// Their sum is what the library has, so the same list again changes nothing.
 struct ImportBooks {
     static let kind = TableKind(
         "books",
@@ -109,7 +110,7 @@ struct ImportBooks {
 
     private static let inStock = ["нет", "0", "в наличии", "в фонде", "не списан", "не списана", "не списано"]
 
-    /// Whether a row is marked as written off. A mark is named in the account either way.
+    /// Whether a row is marked as written off. Any mark is noted in the import report.
     private func isWrittenOff(_ row: Table.Row, title: String, noting account: inout CellAccount) -> Bool {
         var marks: [String] = []
         let place = table.place(ofLine: row.line)
@@ -219,7 +220,7 @@ struct ImportBooks {
         }
     }
 
-    /// Names each kind once: a list of genres has the same word in hundreds of rows.
+    /// Reports each unknown kind of book once, since a list of genres has the same word in hundreds of rows.
     private func noteUnknownKinds(in rows: [Table.Row], _ account: inout CellAccount) {
         let unknown = Dictionary(grouping: rows.filter { BookFacts.Kind(rawValue: $0["kind"]) == nil }) { $0["kind"] }
         for (kind, rows) in unknown.sorted(by: { $0.key < $1.key }) {
@@ -231,7 +232,7 @@ struct ImportBooks {
     /// The numbers of the first ten rows.
     private func lines(of rows: [Table.Row]) -> String { RowNames(table).list(rows.map(\.line).sorted(), atMost: 10) }
 
-    /// A list changes no description: what a line says otherwise than the book's is named.
+    /// Reports where a line's ISBN, subject or kind differs from the book's, since an import changes no description.
     private func noteDifferences(of line: Line, from facts: BookFacts, in account: inout CellAccount) {
         let cells = [
             line.facts.isbn == facts.isbn ? nil : line.facts.isbn, line.facts.subject == facts.subject ? nil : line.facts.subject,
@@ -256,7 +257,7 @@ struct ImportBooks {
         return words
     }
 
-    /// «Математика. Часть 2»: the parts of a textbook are different books.
+    /// Appends a row's volume and part to its title, «Математика. Часть 2», since the parts are different books.
     private static func title(_ written: String, in row: Table.Row) -> String {
         var title = written
         for (key, word) in [("volume", "Том"), ("part", "Часть")] where !title.isEmpty && !row[key].foldedWords.isEmpty {
@@ -309,7 +310,7 @@ struct ImportBooks {
 }
 
 extension ListDoor {
-    /// Where a school brings what its library has.
+    /// The import endpoint for a library's list of books.
     static let books = ListDoor(
         "/access/schools/{school}/book-lists", .keepLibrary, from: [.init("library-desk", "Library counter", "/access/library-counter")],
         .init(

@@ -3,12 +3,14 @@ import Kernel
 
 /// Inventory numbers as people write them: `1001, 1002`, `1001 1002`, and `998-1030`, `с 998 по 1030` or `Б-1 – Б-30` for all of them.
 enum InventoryNumbers {
-    /// How many are taken from one field.
+    /// The most numbers accepted from one field.
     static let maximumCount = 2000
 
     static let dashes = "-‐‑‒–—−"
 
-    /// Nil where a number has more than 200 letters, or where more than 20,000 are named: a short text can name millions.
+    /// Parses a text into distinct numbers, expanding ranges.
+    ///
+    /// Returns nil if a number has over 200 characters, or over 20,000 are named: a short text can name millions.
     static func read(_ written: String) -> [String]? {
         var named = 0
         var numbers: [String] = []
@@ -49,7 +51,9 @@ enum InventoryNumbers {
         return Set(groups.map(\.count)).count == 1 || number.drop { !$0.isNumber }.contains { $0.isWhitespace || dashes.contains($0) }
     }
 
-    /// The numbers and ranges between two commas. Blanks part them only where each has digits: «Б 9001» is one number.
+    /// Splits the text between two commas into numbers and ranges.
+    ///
+    /// Blanks separate only words that each have digits: «Б 9001» is one number.
     private static func items(of part: Substring) -> [String] {
         var words: [String] = []
         var isOpen = false
@@ -77,7 +81,7 @@ enum InventoryNumbers {
         return [isAsWritten ? part.trimmingCharacters(in: .whitespaces) : words.joined(separator: " ")]
     }
 
-    /// `901-905 (5 шт.)` without what stands in the brackets.
+    /// Removes a trailing count in brackets, as in `901-905 (5 шт.)`.
     private static func withoutCount(_ part: Substring) -> Substring {
         guard let bracket = part.lastIndex(of: "(") else { return part }
         let unit = part[bracket...].lowercased().filter(\.isLetter)
@@ -93,7 +97,9 @@ enum InventoryNumbers {
         return rangeOfDigits(ends.map { $0.dropLast(suffix.count) }.joined(separator: "-"))?.map { $0 + suffix }
     }
 
-    /// The end may repeat the letters of the beginning, and `501/1-3` has three. `2024-15` and `15-2024` are one number each.
+    /// Expands a range that ends in digits, such as `Б-1-Б-30` or `501/1-3`; nil if the item is no range.
+    ///
+    /// `2024-15` and `15-2024` are one number each.
     private static func rangeOfDigits(_ item: String) -> [String]? {
         func digits(_ text: Substring) -> Substring {
             text.dropFirst(text.count - text.reversed().prefix { $0.isASCII && $0.isNumber }.count)

@@ -22,7 +22,7 @@ struct KeepBook {
         }
     }
 
-    /// - Returns: the book that is there already; nil when there is none.
+    /// Returns the ID of the catalogue's book with the same `Key`; nil when there is none.
     func same(in tx: borrowing Transaction) throws -> UUID? {
         try Self.known(at: school, titled: facts.title, in: tx)[Key(facts)]
     }
@@ -47,14 +47,12 @@ struct KeepBook {
             """)
     }
 
-    /// The books of a school by what tells them apart.
-    ///
-    /// - Parameter title: with which they begin; all, when none is given.
+    /// Returns the IDs of a school's books by `Key`, limited to titles that begin with `title`.
     static func known(at school: UUID, titled title: String = "", in tx: borrowing Transaction) throws -> [Key: UUID] {
         try described(at: school, titled: title, in: tx).mapValues(\.id)
     }
 
-    /// The same with their descriptions.
+    /// Returns the IDs and descriptions of a school's books by `Key`, limited to titles that begin with `title`.
     static func described(at school: UUID, titled title: String = "", in tx: borrowing Transaction) throws -> [Key: (
         id: UUID, facts: BookFacts
     )] {
@@ -78,13 +76,15 @@ struct KeepCopies {
     let school: UUID
     let book: UUID
 
-    /// Why a copy stays as it is.
+    /// Why a copy cannot be written off.
     enum Refused: Error, Equatable {
-        /// Somebody has it: it is taken back first.
+        /// The copy is lent, and must be taken back first.
         case lent
     }
 
-    /// - Returns: the numbers that another book has, or had; those are not added.
+    /// Adds copies with these inventory numbers.
+    ///
+    /// - Returns: how many were added, and the numbers skipped as another book's or a written-off copy's.
     @discardableResult
     func add(numbers: [String], in tx: borrowing Transaction) throws -> (added: Int, taken: [String]) {
         guard !numbers.isEmpty else { return (0, []) }
@@ -117,7 +117,7 @@ struct KeepCopies {
             """)
     }
 
-    /// Writes a copy off; once more changes nothing.
+    /// Writes a copy off; a repeat changes nothing.
     static func end(_ copy: UUID, on day: Day, in tx: borrowing Transaction) throws {
         let isLent = try tx.first(
             "select exists (select from library_loan where copy_id = \(copy) and returned_on is null)", as: Bool.self)

@@ -3,9 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a library has not got back from the years before: every book of those who have left, and the others' old textbooks (MV-13).
+/// The books not returned from earlier years: all of the leavers' books, and the others' old textbooks (MV-13).
 ///
-/// It is read from loans and places each time, so it is right after a change of year and after its undoing alike.
+/// It is read from loans and enrolments each time, so it is right both after a year change and after its undoing.
 struct LeftoverBooks: Sendable {
     let school: UUID
     private let begin: Day
@@ -20,7 +20,7 @@ struct LeftoverBooks: Sendable {
 
     func isOldTextbook(_ loan: Loan) -> Bool { loan.kind == .textbook && loan.lentOn < begin && loan.dueOn <= lastDue }
 
-    /// The same of loan `l` of book `b`.
+    /// The SQL form of `isOldTextbook(_:)`, for loan `l` of book `b`.
     private var isOldTextbook: SQL { "(b.kind = 'textbook' and l.lent_on < \(begin) and l.due_on <= \(lastDue))" }
 
     private var isHere: SQL { "(l.person_id in (select p.person_id from \(Directory.peopleOfSchools) p where p.school_id = \(school)))" }

@@ -10,17 +10,17 @@ struct LeftoverBooksPage: Page {
         let name: String
         /// The last class of somebody who has left.
         let formerClass: String?
-        /// Where his books are taken back.
+        /// The URL of this reader at the library counter, where the books are taken back.
         let address: String
         let books: String
     }
 
     struct Group: Encodable, Sendable, Equatable {
         let name: String
-        /// «12 книг».
+        /// The number of books, in words: «12 книг».
         let count: String
         let people: [Person]
-        /// Where a class gives its textbooks back and gets new ones.
+        /// The URL of the page where the class returns its textbooks and gets new ones.
         let textbooks: String?
     }
 
@@ -29,7 +29,7 @@ struct LeftoverBooksPage: Page {
     let section = "library-desk"
     let lede: String?
     let counter: String
-    /// Says that the classes are still last year's.
+    /// The notice that a year change is scheduled and the classes are still last year's.
     let awaited: String?
     let groups: [Group]
     let nothing: StateBlock
@@ -99,7 +99,7 @@ extension LeftoverBooksPage {
 }
 
 extension Visit {
-    /// What is left over, in a sentence or two; nil when nothing is.
+    /// Describes the counts of unreturned books in a sentence or two; nil when there are none.
     func sentence(of counts: LeftoverBooks.Counts) -> String? {
         var parts: [String] = []
         if counts.ofLeavers > 0 {

@@ -13,7 +13,7 @@ struct ClassTextbooksForm {
     }
 
     static let inputs = Fields()
-    /// Those that come back.
+    /// The form input with the IDs of the loans being returned.
     static let loans = Input.identifier("loan").many
     let database: Database
     let outbox: Outbox

@@ -4,12 +4,12 @@ import Kernel
 import Postgres
 import Web
 
-/// A whole class gets its textbooks, and gives them back, in one step each.
+/// The page where a whole class gets its textbooks, or gives them back, in one step.
 struct ClassTextbooksPage: Page {
     struct Offer: Encodable, Sendable, Equatable {
         let id: String
         let title: String
-        /// «нужно 25, свободно 30».
+        /// How many copies are needed and free: «нужно 25, свободно 30».
         let detail: String
         let isTicked: Bool
     }
@@ -18,13 +18,13 @@ struct ClassTextbooksPage: Page {
         let id: String
         let title: String
         let isOverdue: Bool
-        /// While the class has old textbooks, only those are.
+        /// Whether the box is preselected: all are, or only last year's textbooks while the class has any.
         let isTicked: Bool
     }
 
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
-        /// «3 книги».
+        /// The number of the pupil's books, in words: «3 книги».
         let count: String
         let books: [Box]
     }
@@ -35,13 +35,13 @@ struct ClassTextbooksPage: Page {
     let counter: String
     let catalogue: String
     let done: String?
-    /// Says that the class still has last year's pupils.
+    /// The notice that a year change is scheduled and the class still has last year's pupils.
     let awaited: String?
     /// Whether the class has textbooks of two years.
     let isOfTwoYears: Bool
-    /// What is wrong with a refused form and has no field to stand beside.
+    /// A form error that has no field to be shown beside.
     let alarm: String?
-    /// Who has not brought everything, or did not get it: «Белова Маша: Алгебра».
+    /// A line for each pupil who has not returned, or did not get, every book: «Белова Маша: Алгебра».
     let missing: [String]
     let hasMissing: Bool
     let offers: [Offer]

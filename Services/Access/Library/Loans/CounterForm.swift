@@ -63,6 +63,8 @@ struct CounterForm {
         return answer(outcome, .lent, at: school)
     }
 
+    /// Returns `.next` for the reader found, or nil if none was.
+    ///
     /// - Throws: `FieldErrors` for a card that is blocked or suspended, and for a number that fits two cards.
     private static func next(_ found: Reader.Found?, _ field: Input<String>, _ visit: Visit) throws -> Outcome? {
         switch found {
@@ -140,6 +142,6 @@ struct CounterForm {
 }
 
 extension FormReader {
-    /// A line with all its spaces, for an inventory number is kept as it was written.
+    /// Returns an input's text with its spaces intact, since an inventory number is stored as it was written.
     func spelling(of input: Input<String>) -> String { FormRenderer(for: visit, typed: form).text(input) }
 }

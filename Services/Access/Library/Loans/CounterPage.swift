@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The counter of a school's library: who stands before it, what he has, what he takes, what comes back.
+/// The library counter's page: finding a reader, the reader's loans, lending and returns.
 struct CounterPage: Page {
     struct Somebody: Encodable, Sendable, Equatable {
         let name: String
@@ -29,7 +29,7 @@ struct CounterPage: Page {
     let address: String
     let readerField: Field
     let done: String?
-    /// Who leaves the school soon and has books.
+    /// The readers who leave the school soon and still have books.
     let leavers: [Somebody]
     let hasLeavers: Bool
     let reader: ReaderPart?
@@ -42,7 +42,7 @@ struct CounterPage: Page {
     let overdue: String
     let rules: String
     let lastYear: String
-    /// What has not come back from the years before; nil when everything has, and while somebody is served.
+    /// A sentence on the books unreturned from earlier years; nil if there are none, and while a reader is served.
     let leftover: String?
     let classes: [Somebody]
 }

@@ -9,7 +9,7 @@ struct DueDays: Sendable {
     let schoolDays: SchoolDays
     let today: Day
 
-    /// In days: longer than any holidays.
+    /// How many days away a school day is looked for: longer than any holidays.
     private static let farthest = 200
 
     init(school: UUID, today: Day, in tx: borrowing Transaction) throws {

@@ -7,8 +7,7 @@ import Postgres
 import Tables
 import Web
 
-/// Who has which book on the day on which a library begins to keep its loans here: by inventory number, people named as lists of cards name
-/// them.
+/// Imports the loans already open when a library starts here: books by inventory number, people as in card lists.
 ///
 /// Repeatable: a line that is true already changes nothing.
 struct ImportLoans {
@@ -85,7 +84,7 @@ struct ImportLoans {
 }
 
 extension ListDoor {
-    /// Where a library brings what is lent already.
+    /// The import endpoint for a library's existing loans.
     static let loans = ListDoor(
         "/access/schools/{school}/loan-lists", .keepLibrary, from: [.init("library-desk", "Library counter", "/access/library-counter")],
         .init(

@@ -5,9 +5,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Who leaves a school, or has left it, with books of its library.
+/// Finds the readers who are leaving a school, or have left it, with books of its library.
 enum Leavers {
-    /// A move within the school takes the books along.
+    /// Records a pupil's transfer to another school; a move within the school is ignored, as the books go along.
     static func remember(_ heard: Received<TransferChanged>, in tx: borrowing Transaction) throws {
         let transfer = heard.event
         guard transfer.fromSchoolID != transfer.toSchoolID else { return }
@@ -21,7 +21,7 @@ enum Leavers {
             """)
     }
 
-    /// Who is about to go and still has books: what the librarian is told at her counter.
+    /// Returns the readers with a pending transfer who still have books, shown to the librarian at the counter.
     static func going(from school: UUID, in tx: borrowing Transaction) throws -> [Reader] {
         let people = try tx.rows(
             """
@@ -34,7 +34,7 @@ enum Leavers {
         }
     }
 
-    /// Of a school's readers those who go or have gone.
+    /// Returns the school's borrowers who are leaving or have left, ordered by name.
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [Reader] {
         let going: Set<UUID> = Set(
             try tx.rows("select person_id from library_leaver where school_id = \(school) and is_open", as: UUID.self))
@@ -46,6 +46,6 @@ enum Leavers {
 }
 
 extension ChildRecord {
-    /// Whether he has left a school, also for another one here.
+    /// Whether the child has left this school, also for another school of this installation.
     func isGone(from school: UUID) -> Bool { hasLeft || schoolID != school }
 }

@@ -6,7 +6,8 @@ import Postgres
 
 /// Lends and takes back the books of a school's library, in the name of one librarian.
 ///
-/// Each step first takes the row of the school's rules: so no copy is lent twice, from however many counters, and every count agrees.
+/// Each step first locks the row of the school's rules, so no copy is lent twice, from however many counters,
+/// and every count agrees.
 struct LibraryCounter: Sendable {
     let school: UUID
     let librarian: UUID
@@ -15,9 +16,9 @@ struct LibraryCounter: Sendable {
     let outbox: Outbox
 
     enum Wanted: Sendable, Equatable {
-        /// This very one.
+        /// One particular copy.
         case copy(UUID)
-        /// Whichever stands on the shelf.
+        /// Any free copy of a book.
         case book(UUID)
     }
 
@@ -25,7 +26,7 @@ struct LibraryCounter: Sendable {
     enum Refused: Error, Equatable {
         /// Somebody has this very copy.
         case lent(to: UUID)
-        /// All copies are at readers', or there is no such book.
+        /// All copies are lent, or there is no such book.
         case noneFree
     }
 
@@ -122,7 +123,7 @@ struct LibraryCounter: Sendable {
             """)
     }
 
-    /// The librarian gives more time, as often as he likes.
+    /// Extends a loan for the librarian, who may do so any number of times.
     func extend(_ loan: UUID, in tx: borrowing Transaction) throws {
         let rules = try LoanRules.lock(school, in: tx)
         guard let known = try Loan.loan(loan, in: tx), known.schoolID == school, known.returnedOn == nil else { return }
@@ -131,9 +132,9 @@ struct LibraryCounter: Sendable {
         try Self.move(known, to: max(known.dueOn, due), isByFamily: false, outbox, in: tx)
     }
 
-    /// A family prolongs a book without going there, once, and not after the pupil has left its school.
+    /// Prolongs a loan online for a family: once, and not after the pupil has left its school.
     ///
-    /// - Returns: whether it has more time now; also when it had been prolonged before by this very wish.
+    /// - Returns: whether the loan is prolonged, now or by an earlier such request.
     static func prolong(_ loan: UUID, on today: Day, _ outbox: Outbox, in tx: borrowing Transaction) throws -> Bool {
         guard let school = try Loan.school(of: loan, in: tx) else { return false }
         let rules = try LoanRules.lock(school, in: tx)
@@ -162,8 +163,10 @@ struct LibraryCounter: Sendable {
 // MARK: - A whole class
 
 extension LibraryCounter {
-    /// Gives textbooks to everybody of a class who has none of them yet, as far as they go; once more changes nothing. Whoever has one
-    /// from last year, because it serves several grades or he repeats the year, keeps it until the new day.
+    /// Lends textbooks to each pupil of a class who lacks them, while copies last; a repeat changes nothing.
+    ///
+    /// A pupil who has one from last year, as it serves several grades or the year is repeated,
+    /// keeps it until the new day.
     ///
     /// - Returns: how many books were given out or left with their readers.
     func lend(_ books: [UUID], toClass schoolClass: UUID, until: Day? = nil, in tx: borrowing Transaction) throws -> Int {

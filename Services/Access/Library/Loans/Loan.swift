@@ -30,7 +30,7 @@ struct Loan: Sendable, Equatable {
 
     func isOverdue(on today: Day) -> Bool { returnedOn == nil && dueOn < today }
 
-    /// «Капитанская дочка», А. С. Пушкин.
+    /// The title and author in one line: «Капитанская дочка», А. С. Пушкин.
     var named: String { [title, author].filter { !$0.isEmpty }.joined(separator: ", ") }
 
     /// The event that tells other services of the loan.
@@ -48,7 +48,7 @@ struct Loan: Sendable, Equatable {
         return try found("where l.id = any(\(ids)) order by l.id", in: tx)
     }
 
-    /// Whose it is; nil when there is no such loan.
+    /// Returns the borrower of a loan; nil when there is no such loan.
     static func person(of id: UUID, in tx: borrowing Transaction) throws -> UUID? {
         try tx.first("select person_id from library_loan where id = \(id)", as: UUID.self)
     }
@@ -58,9 +58,9 @@ struct Loan: Sendable, Equatable {
         try tx.first("select school_id from library_loan where id = \(id)", as: UUID.self)
     }
 
-    /// What these people have at home, what is due first.
+    /// Returns the open loans of these people, the earliest due first.
     ///
-    /// - Parameter school: whose books; those of every school, when none is given.
+    /// - Parameter school: limits them to one school's books, if given.
     static func open(
         of people: [UUID], at school: UUID? = nil, _ kind: BookFacts.Kind? = nil, in tx: borrowing Transaction
     ) throws -> [Loan] {
@@ -86,7 +86,7 @@ struct Loan: Sendable, Equatable {
             "where l.school_id = \(school) and l.returned_on is null and l.due_on < \(today) order by l.due_on, b.title, l.id", in: tx)
     }
 
-    /// Who has the copy with an inventory number; nil when nobody has it.
+    /// Returns the open loan of the copy with an inventory number; nil if it is not lent.
     static func open(number: String, at school: UUID, in tx: borrowing Transaction) throws -> Loan? {
         guard let copy = try NumberedCopy.named(number, at: school, in: tx) else { return nil }
         return try found("where l.copy_id = \(copy.id) and l.returned_on is null", in: tx).first
@@ -109,7 +109,7 @@ struct Loan: Sendable, Equatable {
             """, in: tx)
     }
 
-    /// Who has books of a school.
+    /// Returns the people who have open loans at a school.
     static func readers(at school: UUID, in tx: borrowing Transaction) throws -> [UUID] {
         try tx.rows("select distinct person_id from library_loan where school_id = \(school) and returned_on is null", as: UUID.self)
     }

@@ -1,16 +1,16 @@
 import Kernel
 import Web
 
-/// A book that somebody has, in a row of any page.
+/// An open loan as a row of any library page.
 struct LoanRow: Encodable, Sendable, Equatable {
     let title: String
     let author: String
     /// The inventory number; nil where there is none.
     let number: String?
-    /// «до 31 мая», or since when the library waits.
+    /// The due date, «до 31 мая», or since when the book is overdue.
     let state: Tag
     let isOverdue: Bool
-    /// Where it is taken back, or gets more time; nil for whoever may not.
+    /// The URLs that return, extend and prolong the loan; each is nil for a viewer who may not.
     let returnAddress: String?
     let extendAddress: String?
     let prolongAddress: String?
@@ -19,7 +19,7 @@ struct LoanRow: Encodable, Sendable, Equatable {
     /// Records the book as lost; nil for everybody but the librarian.
     let loss: Confirmation?
 
-    /// Who reads it: a reader sees his own books, a family those of its children.
+    /// Who views the row: a reader sees their own books, a family those of its children.
     enum For { case librarian, teacher, family, reader }
 
     /// - Parameter hasLeft: the reader is no longer at the school that lent it.

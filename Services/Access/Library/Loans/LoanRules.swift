@@ -4,13 +4,13 @@ import Postgres
 
 /// For how long a school lends its books.
 struct LoanRules: Sendable, Equatable {
-    /// For everything but textbooks.
+    /// The loan period of everything but textbooks.
     var days = 14
     /// The last day of the school year, on which textbooks are due.
     var yearEndsMonth = 5
     var yearEndsDay = 31
 
-    /// A textbook that is given out so shortly before the end of a year is for the next one.
+    /// A textbook lent fewer than this many days before the school year ends is due at the end of the next year.
     static let beforeNextYear = 14
 
     /// The last day on which a book comes back in time.
@@ -19,7 +19,7 @@ struct LoanRules: Sendable, Equatable {
         return [today.year, today.year + 1].compactMap(yearEnd).first { today + Self.beforeNextYear <= $0 } ?? today + 365
     }
 
-    /// 29 February is the 28th in most years.
+    /// Returns the school year's last day in a calendar year; 29 February becomes the 28th where needed.
     private func yearEnd(in year: Int) -> Day? {
         (0...3).lazy.compactMap { Day(year: year, month: yearEndsMonth, day: yearEndsDay - $0) }.first
     }
@@ -28,8 +28,7 @@ struct LoanRules: Sendable, Equatable {
         try found("where school_id = \(school)", in: tx) ?? LoanRules()
     }
 
-    /// The rules of a school, for whoever lends or takes back: counters wait here for each other, so that none sees a copy as free that
-    /// another is just giving out.
+    /// Locks and returns a school's rules, so that no counter sees a copy as free that another is just lending.
     static func lock(_ school: UUID, in tx: borrowing Transaction) throws -> LoanRules {
         try tx.execute("insert into library_rules (school_id) values (\(school)) on conflict do nothing")
         return try found("where school_id = \(school) for update", in: tx) ?? LoanRules()

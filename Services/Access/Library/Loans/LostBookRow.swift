@@ -7,7 +7,7 @@ struct LostBookRow: Encodable, Sendable, Equatable {
     let name: String
     let number: String?
     let state: Tag
-    /// Where the book is taken back if it turns up.
+    /// The URL that takes the book back if it turns up.
     let returnAddress: String
 
     init(_ loan: Loan, name: String, _ visit: Visit) {

@@ -4,11 +4,11 @@ import Kernel
 import Postgres
 import Web
 
-/// What should be back, class by class: for the librarian, and a class teacher's own class.
+/// The overdue books by class: the whole school's for the librarian, one class's for its class teacher.
 struct OverduePage: Page {
     struct Person: Encodable, Sendable, Equatable {
         let name: String
-        /// Where the librarian takes it back; nil for the teacher.
+        /// The URL of this reader at the library counter; nil for the teacher.
         let address: String?
         let books: [LoanRow]
     }
@@ -25,7 +25,7 @@ struct OverduePage: Page {
     let lede: String
     let back: String?
     let backTitle: String
-    /// Who leaves the school, or has left it, with books.
+    /// The readers who are leaving the school, or have left it, with books.
     let leavers: [Person]
     let hasLeavers: Bool
     let groups: [Group]

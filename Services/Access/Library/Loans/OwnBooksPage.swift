@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Мои книги» (AX-06): what somebody has borrowed for himself, also one of the staff, until when, and a way to prolong it.
+/// «Мои книги» (AX-06): the viewer's own loans, also for staff, with due dates and a button to prolong.
 struct OwnBooksPage: Page {
     static let template = "library/own"
     let title: String

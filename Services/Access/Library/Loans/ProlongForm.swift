@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// A reader, or his family, keeps a book longer.
+/// Handles the form with which a reader, or a pupil's family, prolongs a loan.
 struct ProlongForm {
     /// The query parameter that makes the next page confirm the prolongation.
     static let done = Input.tick("done", value: "prolonged")

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 
 extension Reader {
-    /// One of a school's readers; whoever has left is one as long as he has books.
+    /// Returns a school's reader by ID. A person who has left is found only while they still have books.
     static func reader(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Reader? {
         guard let reader = try these([id], at: school, in: tx)[id] else { return nil }
         guard reader.hasLeft else { return reader }
@@ -23,7 +23,7 @@ extension Reader {
         case nobody
     }
 
-    /// So many people of one name are shown.
+    /// The most people returned for one name.
     private static let maximumMatches = 30
 
     /// The holder of the card that a text names, or several if it fits their cards; nil if it names no card of this school's readers.

@@ -6,10 +6,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Three days before a book is due, and three days after, its reader's family hears of it; each once, and by day.
+/// A job that reminds a family three days before a book is due and three days after; each once, in daytime.
 struct RemindOfBooks: RepeatedWork {
     static let name = "books that are due"
-    /// So many days before and after.
+    /// How many days before and after the due date the reminders go out.
     static let days = 3
     private static let hours = 9..<20
     private static let portion = 500
@@ -21,7 +21,7 @@ struct RemindOfBooks: RepeatedWork {
 
     func round() async throws -> Int { try await remind(at: Date()) }
 
-    /// - Returns: how many books were asked for.
+    /// Publishes the reminders that are due, and returns how many.
     func remind(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// For how long the library lends.
+/// The page of the library's loan periods.
 struct RulesPage: Page {
     static let template = "library/rules"
     let title: String
