@@ -5,7 +5,7 @@ import Tables
 import Web
 
 extension ListDoor {
-    /// Where a school brings the list of its cards.
+    /// The import endpoint for a school's list of cards.
     static let cards = ListDoor(
         "/access/schools/{school}/card-lists", .manageCards,
         from: [.init("people", "People", "/identity/people"), .init("gate", "Who is inside", "/access/inside")],

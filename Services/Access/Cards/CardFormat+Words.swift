@@ -1,7 +1,7 @@
 import Kernel
 
 extension CardFormat {
-    /// What can be chosen for a list of cards: every notation, and the lowest byte first in those that readers write so.
+    /// The formats offered when importing cards: every notation, and lowest byte first where readers write so.
     static let ofLists: [(value: String, format: CardFormat, english: String)] =
         CardNumber.Notation.allCases.map { ($0.rawValue, CardFormat(notation: $0), $0.english) } + [
             ("hex-reversed", CardFormat(notation: .hex, isReversed: true), "hexadecimal, lowest byte first: 4E61BC00"),
@@ -10,7 +10,7 @@ extension CardFormat {
 }
 
 extension CardNumber.Notation {
-    /// What it is called, with one and the same card as the example; the catalogue has the Russian.
+    /// The notation's English name, with the same example card for all; `ru.po` translates it.
     var english: String {
         switch self {
         case .hex: "hexadecimal: 00BC614E"

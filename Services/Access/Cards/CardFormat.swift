@@ -12,9 +12,9 @@ struct CardFormat: Codable, Sendable, Equatable {
     /// The widths of readers: three to seven bytes.
     static let widths = [24, 32, 40, 48, 56]
 
-    /// The card that a text means; nil if it is none.
+    /// Parses a card number in this format; nil if the text is none.
     ///
-    /// - Parameter sent: the notation that the message itself names. It counts before the setting.
+    /// - Parameter sent: the notation that the message itself names, which overrides the format's.
     func read(_ text: String, as sent: CardNumber.Notation? = nil) -> CardNumber? { try? number(text, as: sent) }
 
     /// As ``read(_:as:)``, with the reason why a text is no card.
@@ -107,7 +107,7 @@ struct CardFormat: Codable, Sendable, Equatable {
 }
 
 extension CardNumber {
-    /// The bits up to the highest known one, in whole bytes.
+    /// The number of bits up to the highest known one, rounded up to whole bytes.
     fileprivate var width: Int { (64 - mask.leadingZeroBitCount + 7) / 8 * 8 }
 
     /// The same bytes in the other order; nil if one of them is not known.
@@ -117,7 +117,7 @@ extension CardNumber {
 }
 
 extension CardNumber.Notation {
-    /// The bits up to the highest that it shows; nil where the text decides.
+    /// The number of bits up to the highest that the notation shows; nil where the text decides.
     fileprivate var width: Int? {
         switch self {
         case .hex, .hex12, .decimal: nil

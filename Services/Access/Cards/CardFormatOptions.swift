@@ -16,7 +16,7 @@ struct CardFormatOptions: ParsableArguments {
         if let bits, !CardFormat.widths.contains(bits) { throw ValidationError("--bits is 24, 32, 40, 48 or 56") }
     }
 
-    /// - Parameter usual: what holds where the options say nothing.
+    /// Returns the format that the options describe, with notation and bits from `usual` where they are not given.
     func format(over usual: CardFormat = CardFormat()) -> CardFormat {
         CardFormat(
             notation: notation.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) } ?? usual.notation, bits: bits ?? usual.bits,

@@ -3,10 +3,10 @@ import Foundation
 import Messaging
 import Postgres
 
-/// What holds whenever a card changes hands: a number is one person's at most, and whoever has a temporary card opens doors with that
-/// one alone.
+/// Enforces the rules for cards changing hands:
+/// a number has at most one owner, and a temporary card suspends its holder's own cards.
 enum CardHands {
-    /// Until this transaction ends no other one decides whose a number is. Its commit wakes the sender of allow-lists.
+    /// Locks the ownership of all card numbers until the transaction ends. The commit wakes the allow-list senders.
     static func wait(in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('access.card'))")
         ListSenders.wake(after: transaction)

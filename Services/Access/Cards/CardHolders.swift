@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Tables
 
-/// Whom a list of cards means: by the numbers of the school's lists, or by name and class.
+/// Finds the people whom an imported list of cards names: by roster number, or by name and class.
 struct CardHolders: Sendable {
     enum Found: Equatable {
         case one(UUID), several, nobody
@@ -18,7 +18,7 @@ struct CardHolders: Sendable {
     }
 
     private let numbers: [String: UUID]
-    /// By surname and name, however they are written.
+    /// The school's people by surname and given name, normalized for spelling.
     private var names: [String: [Person]] = [:]
 
     init(of wanted: [ImportCards.Whose], at school: UUID, in transaction: borrowing Transaction) throws {
@@ -51,7 +51,7 @@ struct CardHolders: Sendable {
 }
 
 extension CardNumberRefused {
-    /// What is wrong with what was typed; the catalogue has the Russian.
+    /// The error's English message for the user, which `ru.po` translates.
     var english: String {
         switch self {
         case .empty: "Hold the card to the reader or type its number."

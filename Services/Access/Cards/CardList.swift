@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Tables
 
-/// The lists that Access takes, with what their columns are called by schools.
+/// The tables that Access imports, with the headings that schools give their columns.
 enum CardList {
     static let cards = TableKind(
         "cards",
@@ -18,7 +18,7 @@ enum CardList {
                     ("bankCard", ["банковскаякарта", "дебетоваякарта", "картабанка"]), ("bracelet", ["браслет"]), ("fob", ["брелок"]),
                 ])), .init("number", "карта", "номер карты", "код карты", value: .line, isRequired: true),
         ])
-    /// Who the users of a terminal are.
+    /// The table that matches a terminal's user numbers to people.
     static let users = TableKind(
         "users",
         [
@@ -39,7 +39,7 @@ enum CardList {
             .init("time", "дата и время", "время", "когда", "datetime", "date time", value: .line, isRequired: true),
             .init("direction", "направление", "вход/выход", "state", "status", value: .line),
         ])
-    /// How the columns of a terminal's own log stand: ZKTeco's ATTLOG.
+    /// The column order of a log that the terminal wrote itself: ZKTeco's ATTLOG.
     static let logColumns = ["номер в терминале", "дата и время", "", "направление", "", "", "", "", "", ""]
 
     /// Reads a list of cards. Numbers whose zeros a spreadsheet has dropped get them back.
@@ -47,7 +47,7 @@ enum CardList {
         withZeros(try NamedRows(contentsOfFile: path, as: cards), format: format)
     }
 
-    /// A list whose notation is named needs no guess.
+    /// Restores the leading zeros that a spreadsheet dropped from card numbers, unless the format names a notation.
     static func withZeros(_ table: NamedRows, format: CardFormat = CardFormat()) -> NamedRows {
         guard format.notation == nil else { return table }
         let numbers = table.rows.map { $0["number"] }.filter { !$0.isEmpty }
@@ -57,7 +57,7 @@ enum CardList {
         return padded
     }
 
-    /// Names what a list says of people beside their numbers, by which alone they are found.
+    /// Returns the import report's note that names and classes are skipped in rows that have a person's number.
     static func namesBesideNumbers(in table: NamedRows) -> CellAccount {
         var account = CellAccount()
         let cells = table.rows.lazy.filter { !$0["person_number"].isEmpty }.flatMap { [$0["person_name"], $0["class"]] }
@@ -65,10 +65,11 @@ enum CardList {
         return account
     }
 
-    /// How long the numbers were before a spreadsheet took them for quantities; nil where it did not.
+    /// Returns the length that card numbers had before a spreadsheet dropped their zeros; nil if it did not.
     ///
-    /// Printed numbers all have one length. Numbers of several lengths, none of which begins with a zero, have therefore lost their zeros.
-    /// Ten digits are printed where one of them needs more than 24 bits, else eight. Thirteen are written where most need more than ten.
+    /// Printed numbers all have one length. Numbers of several lengths, none of which begins with a zero, have
+    /// therefore lost their zeros. Ten digits are printed where one of them needs more than 24 bits, else eight.
+    /// Thirteen are written where most need more than ten.
     static func lostLength(of numbers: [String]) -> Int? {
         let isLost =
             Set(numbers.map(\.count)).count > 1

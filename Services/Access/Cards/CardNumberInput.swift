@@ -5,7 +5,7 @@ import Web
 struct CardNumberInput: ReadableInput, Inputs {
     /// What is meant by digits that may be decimal or hexadecimal.
     enum Digits: String, Sendable {
-        /// Sent by our pages: the form comes back with the question. A program that sends nothing gets the usual reading.
+        /// Return the form with a question. Our pages send this; a client that sends nothing gets the usual notation.
         case ask
         case decimal, hexadecimal
     }
@@ -46,7 +46,7 @@ struct CardNumberInput: ReadableInput, Inputs {
         }
     }
 
-    /// A bank card's number is not shown again: nothing of it stays here.
+    /// Renders the field, left empty if a bank card's payment number was typed, so that the number is not echoed.
     func field(in form: FormRenderer) -> Field {
         let shown = Self.isForPaying(form.text(line)) ? FormRenderer(for: form.visit, typed: nil, errors: form.errors) : form
         return shown.field(line, isFocused: true)
@@ -64,7 +64,7 @@ struct CardNumberInput: ReadableInput, Inputs {
             ])
     }
 
-    /// The long number on a bank card, with which one buys. No door reads it.
+    /// Whether the text looks like a bank card's payment number, which no door reads.
     private static func isForPaying(_ typed: String) -> Bool {
         let signs = typed.filter { !$0.isWhitespace && $0 != "-" }
         return (15...19).contains(signs.count) && signs.allSatisfy(\.isNumber)

@@ -7,7 +7,7 @@ import Postgres
 import Service
 import Web
 
-/// Every address of cards and who may use it.
+/// The routes of cards and their permissions.
 struct CardRoutes {
     let parts: Parts
 

@@ -1,6 +1,6 @@
 import Events
 
-/// What somebody holds to a reader, as his school knows it; the names stand in the database and in lists of cards.
+/// The physical kind of a card or token. The raw values appear in the database and in imported lists of cards.
 enum Carrier: String, CaseIterable, Sendable {
     case serviceCard
     case socialCard
@@ -10,7 +10,7 @@ enum Carrier: String, CaseIterable, Sendable {
     case bankCard
     case bracelet
     case fob
-    /// The school's own, for whoever has forgotten his (AX-04).
+    /// A card that the school lends to someone who has forgotten their own (AX-04).
     case temporary
 
     /// The kinds that are issued permanently.

@@ -3,14 +3,14 @@ import Foundation
 import Messaging
 import Postgres
 
-/// A card is lost, found again, or given back.
+/// Changes a card's status when it is lost, found again, or given back.
 struct ChangeCard {
     let card: UUID
     let status: CardStatus
     /// Whether the family or the pupil asks for the change. They cannot change a card that the school has blocked.
     var isByFamily = false
 
-    /// Gives the card as it is now; nil when there is no such card.
+    /// Applies the change and returns the card as it is now; nil when there is no such card.
     @discardableResult
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Card? {
         try CardHands.wait(in: transaction)

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Wakes the senders of allow-lists.
 enum ListSenders {
-    /// One for each sender in this process.
+    /// The wake-up signals, one for each sender in this process.
     private static let signals = Mutex<[CommitSignal]>([])
 
     /// Returns the signal for which a new sender waits between its rounds.

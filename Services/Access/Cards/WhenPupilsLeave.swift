@@ -5,15 +5,16 @@ import Kernel
 import Messaging
 import Postgres
 
-/// When a pupil leaves the school, his cards end and may go to others. They are his again when he comes back, as after a wrong list,
-/// unless somebody else has them by then.
+/// Ends the cards of a pupil who leaves the school, so that they may go to others.
+///
+/// A pupil who comes back, as after a wrong import, gets them back unless somebody else has them by then.
 enum WhenPupilsLeave {
-    /// Who of these people was a pupil, and is not at work here either.
+    /// Returns the people among these who have left as pupils and are not on the staff either.
     static func gone(among people: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
         Set(try tx.rows("select person_id from \(Directory.leavers) gone where person_id = any(\(people))", as: UUID.self))
     }
 
-    /// Brings the cards of pupils of whom something was heard in line with who is here.
+    /// Ends the cards of the given pupils who have left, and restores the cards of those who have come back.
     static func react(_ pupils: [UUID], in tx: borrowing Transaction, outbox: Outbox) throws {
         guard !pupils.isEmpty else { return }
         let gone = try Self.gone(among: pupils, in: tx)
@@ -35,7 +36,7 @@ enum WhenPupilsLeave {
         try CardHands.settle(Array(Set(changed.map(\.personID))), in: tx, outbox: outbox)
     }
 
-    /// - Returns: the cards that are their owner's again.
+    /// Restores the ended cards whose numbers are still free, and returns their IDs.
     private static func giveBack(_ cards: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
         var back: [UUID] = []
         for card in try Card.these(cards, in: tx) {
@@ -55,8 +56,10 @@ enum WhenPupilsLeave {
         return back
     }
 
-    /// Whether it was given to somebody else who has left with it, as a newcomer has when a change of year is undone. It is in his
-    /// pocket, and must not spend its first owner's money.
+    /// Whether the card was later given to somebody else who left with it,
+    /// as a newcomer does when a year change is undone.
+    ///
+    /// That person still carries it, and it must not spend its first owner's money.
     private static func hasLeftWithAnother(_ card: Card, in tx: borrowing Transaction) throws -> Bool {
         try tx.records(
             """

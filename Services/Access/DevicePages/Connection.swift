@@ -10,10 +10,10 @@ struct Connection: Encodable, Sendable, Equatable {
     }
 
     var facts: [Fact] = []
-    /// Lines for a shell. Each sends one reading of a card that is nobody's.
+    /// Shell commands, each of which sends one test reading of an unassigned card.
     var commands: [String] = []
     var notes: [String] = []
-    /// Its lines in the file of a bridge that runs alone.
+    /// The device's lines for the configuration file of a standalone bridge.
     var bridgeLines: String?
 
     /// - Parameter password: right after it was made; otherwise the commands take it from the variable `PASSWORD`.
@@ -26,7 +26,7 @@ struct Connection: Encodable, Sendable, Equatable {
         }
     }
 
-    /// `mosquitto_pub` and `amqp-publish`, with all that they need.
+    /// Returns complete `mosquitto_pub` and `amqp-publish` commands that send a test reading as the device.
     static func commands(for device: Device, password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace) -> [String] {
         let (mqtt, amqp, secret) = (addresses.mqtt, addresses.amqp, password ?? #""$PASSWORD""#)
         let width = device.settings.cards.bits ?? 40

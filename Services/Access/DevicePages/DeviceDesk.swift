@@ -43,7 +43,7 @@ struct DeviceDesk {
         book.post("/access/devices/{device}/end", .manageDevices, about: device) { try await desk.end($0) }
     }
 
-    /// A refused device is answered with the page, also to a client that asks for JSON.
+    /// Registers a device. A refused one is answered with the page, also to a client that asks for JSON.
     private func register(_ visit: Visit) async throws -> Answer {
         let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
         do {
@@ -97,6 +97,7 @@ struct DeviceDesk {
         return .seeOther(Routes.address("/access/schools/{school}/devices", school))
     }
 
-    /// Gives whether the broker's users now follow the table. Where the broker is away, they do at the next comparison.
+    /// Synchronizes the broker's users with the devices and returns whether it worked;
+    /// if not, the next comparison does.
     private func tellBroker() async -> Bool { (try? await users?.reconcile()) != nil }
 }

@@ -4,7 +4,7 @@ import Web
 
 /// The fields of a device, for registering it and for changing it. A make shows and reads only the settings that it has.
 struct DeviceInputs: Inputs {
-    /// What a form says of a device.
+    /// The values of a submitted device form.
     struct Described: Sendable {
         let name: String
         let place: String
@@ -22,10 +22,10 @@ struct DeviceInputs: Inputs {
 
         let fields: [Field]
         let ticks: [Tick]
-        /// Those that seldom change; they are folded.
+        /// The fields of settings that seldom change, shown collapsed.
         let rareFields: [Field]
         let rareTicks: [Tick]
-        /// Whether one of the folded fields is wrong.
+        /// Whether the collapsed section is opened because one of its fields has an error.
         let isUnfolded: Bool
     }
 
@@ -51,7 +51,7 @@ struct DeviceInputs: Inputs {
     let swapDirections = Input.tick("swap-directions")
     let localTime = Input.tick("local-time")
 
-    /// - Throws: `FieldErrors`.
+    /// Reads a submitted form for a device of this make; throws `FieldErrors`.
     func read(_ sent: FormReader, of make: DeviceMake) throws -> Described {
         let (name, place, notation, bits, poll) = try sent.read(name, place, notation, bits, poll)
         let (serial, server, addresses) = try sent.read(serial, server, addresses)
@@ -71,7 +71,7 @@ struct DeviceInputs: Inputs {
         return Described(name: name, place: place, direction: sent[direction], settings: settings)
     }
 
-    /// What was refused of a device, beside its field; any other error as it is.
+    /// Converts a refusal of a device's name, place or settings into `FieldErrors`; returns other errors unchanged.
     func explained(_ error: any Error, _ visit: Visit) -> any Error {
         if let refused = error as? DeviceSettings.Refused {
             let fields: [DeviceSettings.Key: String] = [.serial: serial.name, .server: server.name, .addresses: addresses.name]
@@ -85,6 +85,8 @@ struct DeviceInputs: Inputs {
         }
     }
 
+    /// Renders the form's fields for a device of this make.
+    ///
     /// - Parameters:
     ///   - device: nil for a new one.
     ///   - others: the devices of its school.

@@ -8,7 +8,7 @@ struct DevicePage: Page {
     struct Message: Encodable, Sendable, Equatable {
         let time: String
         let kind: String
-        /// Empty after a day.
+        /// The start of the message's text; erased after a day.
         let body: String
         let fault: String?
     }
@@ -26,7 +26,7 @@ struct DevicePage: Page {
     /// Whether `connection` holds a new password, which is shown this once.
     let isPasswordNew: Bool
     let connection: Connection
-    /// How far it has got with the cards that open; empty for a device without a list.
+    /// Sentences on the delivery of the device's allow-list; empty for a device without a list.
     let list: [String]
     let reader: ReaderForm.Shown
     let messages: [Message]
@@ -38,7 +38,7 @@ struct DevicePage: Page {
 }
 
 extension DevicePage {
-    /// The others are folded.
+    /// How many messages are shown expanded; the others are collapsed.
     private static let openMessages = 4
 
     /// - Parameter notice: what has just been done.

@@ -21,7 +21,7 @@ extension Visit {
         }
     }
 
-    /// What was wrong, and what the installer can do about it.
+    /// Returns the text that explains a message's fault, and what the installer can do about it.
     func explanation(of fault: DeviceMessage.Fault) -> String {
         switch fault {
         case .notJSON: tr("This is no JSON. Check its quotes, commas and brackets.")
@@ -71,7 +71,7 @@ extension Visit {
         return ahead > 0 ? tr("its clock is %@ ahead", span) : tr("its clock is %@ behind", span)
     }
 
-    /// How far a device has got with its list, in sentences.
+    /// Returns sentences on a device's allow-list: its version, what is confirmed, and which cards are left out.
     func sentences(about list: AllowList.State?) -> [String] {
         guard let list else { return [tr("The list is being made.")] }
         var said = [tr("Cards in the list: %@. Its version: %@.", list.cards, "\(list.version)")]
@@ -99,7 +99,7 @@ extension Visit {
         return said
     }
 
-    /// What needs the operator, in a few words each.
+    /// Returns short tags for the device's problems that need the operator's attention.
     ///
     /// - Parameter others: the devices of its school.
     func warnings(about device: Device, _ health: DeviceHealth?, among others: [Device]) -> [Tag] {
@@ -120,7 +120,7 @@ extension Visit {
         return tags
     }
 
-    /// Taken out of service a device is known no more, so it is asked twice.
+    /// Returns the confirmation dialog for retiring a device, which cannot be undone.
     func retirement(of device: Device) -> Confirmation {
         Confirmation(
             id: "end-\(device.id.text)", button: tr("Take out of service"), heading: tr("Take %@ out of service?", device.ownName),

@@ -5,21 +5,21 @@ import Lists
 import Postgres
 import Web
 
-/// A school's turnstiles and terminals: how they are, and a form for a new one.
+/// The page of a school's turnstiles and terminals with their health, and a form to register a new one.
 struct DevicesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let place: String
         let seen: String
         let clock: String?
-        /// Taken out of service it is known no more, so it is asked twice.
+        /// The confirmation dialog for retiring the device, which cannot be undone.
         let retire: Confirmation
         let address: String
-        /// What needs the operator.
+        /// The device's problems that need the operator's attention.
         let warnings: [Tag]
     }
 
-    /// A way to the form for a device of one make.
+    /// A link to the registration form for one make.
     struct Make: Encodable, Sendable, Equatable {
         let title: String
         let address: String
@@ -40,18 +40,18 @@ struct DevicesPage: Page {
     let isEmpty: Bool
     let nothing: StateBlock
     let fields: [Field]
-    /// Where cards are loaded, for whoever may.
+    /// The URL of the card import; nil for a viewer who may not manage cards.
     let cards: String?
-    /// Where what terminals have stored is loaded, and who their users are.
+    /// The URL for importing terminals' stored logs; `users` is that for importing their users.
     let logs: String
     let users: String
-    /// How long visitors are remembered.
+    /// The URL of the setting for how long visitors' records are stored.
     let visitorTerm: String
-    /// Shown once, right after registering.
+    /// The new device's credentials, shown once, right after registering.
     let credentials: RegisterDevice.Credentials?
     let registered: Registered?
     let makes: [Make]
-    /// For which make the form is.
+    /// The make that the registration form is for.
     let make: String
     let settings: DeviceInputs.Shown
 }

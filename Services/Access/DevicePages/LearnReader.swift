@@ -9,9 +9,9 @@ struct LearnReader {
     enum Refused: Error, Equatable {
         case nothingHeld
         case nothingTyped
-        /// In no width and order is it a card of the school.
+        /// The number matches no card of the school in any width or byte order.
         case unknownCard
-        /// It is one in both orders.
+        /// The number matches a card of the school in both byte orders.
         case ambiguous
     }
 
@@ -19,7 +19,7 @@ struct LearnReader {
     private static let longestWait: TimeInterval = 600
 
     let device: UUID
-    /// The number that the device shows, if it sends none.
+    /// The card number that the operator copied from the display of a terminal that sends none.
     let shown: String?
     let now: Date
 
@@ -38,9 +38,10 @@ struct LearnReader {
             .run(in: tx, outbox: outbox)
     }
 
-    /// Leading zeros fit several widths. Of those the present one stays, so a second card does not undo what the first has shown.
+    /// Returns the width and byte order in which `text` reads as one of the school's cards.
     ///
-    /// The notation stays too, for the device expects its list in it.
+    /// Leading zeros fit several widths. Of those the present one stays, so a second card does not undo what the first
+    /// has shown. The notation stays too, for the device expects its list in it.
     static func format(reading text: String, asOneOf cards: [CardNumber], at settings: DeviceSettings) throws(Refused) -> CardFormat {
         let present = settings.cards
         // These two makes have one notation, whatever the setting says.
@@ -64,7 +65,7 @@ struct LearnReader {
         return isSafe ? narrowest : present
     }
 
-    /// As the device wrote it, in a reading or in a question that was refused.
+    /// Returns the number of the card last held to the device, as sent in a recent reading or refused question.
     private func lastCard(at known: Device, in tx: borrowing Transaction) throws -> String? {
         let since = now - Self.longestWait
         let day = try Directory.zone(of: known.schoolID, in: tx).day(of: since)

@@ -8,10 +8,10 @@ import Web
 struct ReaderForm {
     struct Shown: Encodable, Sendable, Equatable {
         let action: String
-        /// What is set now.
+        /// The reader's current width and byte order, in words.
         let state: String
         let instruction: String
-        /// Only for a terminal that sends no numbers of cards.
+        /// The field for the card's number; only for a terminal that sends no card numbers.
         let field: Field?
         /// Why nothing was set, where there is no field to say it.
         let refusal: String?

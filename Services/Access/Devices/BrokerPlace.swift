@@ -1,18 +1,19 @@
 import Foundation
 
-/// This installation's place at the broker, whose users belong to everybody there: services, its administrator, other installations.
+/// This installation's virtual host and name prefix at the broker, where services,
+/// the administrator and other installations share one set of users.
 struct BrokerPlace: Sendable, Equatable {
     var virtualHost = "/"
     /// The prefix of the names of its objects on the broker; empty outside tests.
     var prefix = ""
 
-    /// A device's user: a name that no service, person or other installation's device has.
+    /// Returns a device's user name at the broker, which no service, person or other installation's device has.
     func user(of device: String) -> String { "\(prefix)\(virtualHost == "/" ? "" : virtualHost + ".")device.\(device)" }
 
-    /// How the user signs in over MQTT, which has no word for the virtual host; nil for the broker's own, where nothing is different.
+    /// Returns the MQTT login `vhost:user`, as MQTT has no virtual hosts; nil for the default host, which needs none.
     func mqttUser(_ user: String) -> String? { virtualHost == "/" ? nil : "\(virtualHost):\(user)" }
 
-    /// Marks its devices among the broker's users.
+    /// The tag that marks this installation's devices among the broker's users.
     var tag: String {
         let place = (prefix + virtualHost).addingPercentEncoding(withAllowedCharacters: .urlPathAllowed)
         return "device@\(place ?? "")"

@@ -39,7 +39,8 @@ struct ChangeDevice {
         return true
     }
 
-    /// The name is also in its user at the broker, in the access points that sign in through it, and in what it sent unreadably.
+    /// Renames a device, also in its broker user, in the access points that sign in through it,
+    /// and in its unreadable messages.
     private func rename(_ known: Device, in transaction: borrowing Transaction) throws {
         let ownName = name
         let name = try Device.routingName(for: ownName, of: device, at: known.schoolID, in: transaction)

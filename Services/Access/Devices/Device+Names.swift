@@ -4,16 +4,16 @@ import Postgres
 
 /// A school names its devices as it likes; at the broker and the bridge each needs a name that no other school's has.
 extension Device {
-    /// The guard's desk stands among a school's devices, as one that no hardware can be.
+    /// Returns the ID of the pseudo-device for the passages that a school's guard enters by hand.
     static func desk(of school: UUID) -> UUID { .derived(from: school, "passages by hand") }
 
-    /// A command names a device that several schools have.
+    /// Thrown when a command names a device whose name several schools use.
     struct Ambiguous: Error, Equatable, CustomStringConvertible {
         let name: String
         var description: String { "several schools have a device «\(name)»: name one by --school" }
     }
 
-    /// What a name that is taken violates.
+    /// The database constraints that a duplicate device name violates.
     static let nameConstraints: Set<String?> = ["device_name_is_unique", "device_own_name_is_unique"]
 
     /// The name for routing keys: the school's own where that is free, and otherwise with the end of the device's identifier.

@@ -10,7 +10,8 @@ struct DeviceAddresses: Sendable, Equatable {
         let port: Int
         let usesTLS: Bool
 
-        /// - Parameter address: `host:port`, with a scheme or without. Without one, only the protocol's usual port for TLS has TLS.
+        /// Parses `host:port`, with or without a scheme.
+        /// Without one, TLS is used only on the protocol's usual TLS port.
         init(_ address: String?, scheme: String, ports: (plain: Int, secure: Int), otherwise publicHost: String) {
             let parts = address.flatMap { URLComponents(string: $0.contains("://") ? $0 : "//" + $0) }
             host = parts?.host ?? publicHost
@@ -27,7 +28,7 @@ struct DeviceAddresses: Sendable, Equatable {
 
     let mqtt: Listener
     let amqp: Listener
-    /// Without a slash at its end; nil where Access runs no bridge.
+    /// The bridge's URL, without a trailing slash; nil where Access runs no bridge.
     let bridge: String?
 
     init(publicAddress: String, mqtt: String? = nil, amqp: String? = nil, bridge: String? = nil, bridgePort: Int? = nil) {

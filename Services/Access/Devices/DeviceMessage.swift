@@ -16,7 +16,7 @@ struct DeviceMessage: Sendable, Equatable {
         /// A field is missing or of another type.
         case wrongFields
         case unreadableCard, unknownNotation, unknownCard, unknownUser, unreadableTime, wrongClock, unknownResult, unknownDirection
-        /// Nothing tells a reading from the card's last one.
+        /// The reading has no time, key or sequence number that would tell it from a repeat of the card's last one.
         case noRepeatKey
         /// The device itself reports a problem.
         case reportsProblem
@@ -24,7 +24,7 @@ struct DeviceMessage: Sendable, Equatable {
         case accessControlMode
         /// The reasons of a `RefusedCall`.
         case wrongPassword, wrongAddress, noPassword, unknownCaller
-        /// A reading whose time is lost stands among those of earlier days.
+        /// A reading made with a reset clock came among readings of earlier days.
         case oldWithoutTime
     }
 
@@ -32,11 +32,11 @@ struct DeviceMessage: Sendable, Equatable {
     let device: String
     let kind: Kind
     let receivedAt: Date
-    /// Its beginning, as text.
+    /// The first bytes of the message, as text.
     let body: String
     let fault: Fault?
 
-    /// So many are kept of each kind and fault, so that signs of life do not push out the one message that went wrong.
+    /// How many messages are stored for each kind and fault, so that heartbeats do not push out a faulty one.
     static let mostOfOneSort = 5
     private static let mostBytes = 400
     /// How long the text of a message is kept: it may hold the number of a card.
@@ -54,7 +54,8 @@ struct DeviceMessage: Sendable, Equatable {
         self.fault = fault
     }
 
-    /// Keeps messages, with one statement that locks nothing. Each also counts as a sign of life, unless its sender was not let in.
+    /// Stores messages with one statement that locks nothing.
+    /// Each counts as a sign of life, unless its sender was refused.
     static func note(_ messages: [DeviceMessage], in transaction: borrowing Transaction) throws {
         let kept = Dictionary(grouping: messages.filter { !$0.device.hasZero }) { [$0.device, $0.kind.rawValue, $0.fault?.rawValue] }
             .values.flatMap { $0.suffix(mostOfOneSort) }
@@ -86,7 +87,7 @@ struct DeviceMessage: Sendable, Equatable {
         }.compactMap(\.self)
     }
 
-    /// Empties all texts when the holder of a card is forgotten: each device spells a number its own way.
+    /// Erases all message texts when a card holder's data is erased, since each device spells a number its own way.
     static func forget(_ person: UUID, in transaction: borrowing Transaction) throws {
         guard try !Card.all(of: person, in: transaction).isEmpty else { return }
         try transaction.execute("update device_message set body = '' where body <> ''")

@@ -3,10 +3,10 @@ import Kernel
 import Postgres
 
 extension DeviceSettings {
-    /// Why settings cannot be kept.
+    /// A validation error in a device's settings.
     struct Refused: Error, Equatable, CustomStringConvertible {
         let setting: Key
-        /// English; the catalogue has the Russian.
+        /// The English message, which `ru.po` translates.
         let english: String
 
         var description: String { "\(setting.rawValue): \(english)" }
@@ -21,8 +21,7 @@ extension DeviceSettings {
         }
     }
 
-    /// - Parameter name: of the device that is to have these settings.
-    /// - Throws: ``Refused``.
+    /// Validates the settings of the device `name`, also against the school's other devices; throws ``Refused``.
     func check(for name: String, at school: UUID, in transaction: borrowing Transaction) throws {
         try check()
         guard let server else { return }

@@ -9,7 +9,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
     case sigur
     case zkTeco = "zkteco"
 
-    /// How the make writes cards until its installer says otherwise.
+    /// The make's default card format.
     var usualCards: CardFormat {
         switch self {
         case .own: CardFormat()
@@ -19,7 +19,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
         }
     }
 
-    /// Whether it can be told to compare only the low three bytes of a card in its list.
+    /// Whether the make can compare only the low three bytes of a card in its list.
     var takesShortCodes: Bool { self == .ironLogic }
 
     /// Whether the make has a setting.
@@ -38,7 +38,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
     }
 }
 
-/// What an installer says about a device.
+/// The settings that an installer gives a device.
 struct DeviceSettings: Codable, Sendable, Equatable {
     enum CodingKeys: String, CodingKey, CaseIterable {
         case make, cards, keepsList, asksOnline, serial, server, addresses, hasPassageSensor, swapsDirections, pollSeconds, sendsSignsOfLife
@@ -46,14 +46,14 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     }
     typealias Key = CodingKeys
 
-    /// ZKTeco allows no others.
+    /// The allowed seconds between polls; ZKTeco accepts no others.
     static let pollRange = 2...60
 
     var make: DeviceMake
     var cards: CardFormat
-    /// Whether it is sent the cards that open.
+    /// Whether the device is sent an allow-list.
     var keepsList: Bool
-    /// Whether it asks at every card.
+    /// Whether the device asks the server at every card.
     var asksOnline: Bool
     /// ZKTeco's serial number, or the number of a Sigur access point.
     var serial: String?
@@ -61,9 +61,9 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     var server: String?
     /// The IP addresses and networks from which it may call the bridge.
     var addresses: [String]
-    /// Whether it tells a passage from a mere opening.
+    /// Whether the device can tell a passage from a mere opening.
     var hasPassageSensor: Bool
-    /// Whether what it calls «in» leads out.
+    /// Whether the device reports entries as exits, and exits as entries.
     var swapsDirections: Bool
     /// The pause between its calls to the bridge.
     var pollSeconds: Int
@@ -111,10 +111,10 @@ struct DeviceSettings: Codable, Sendable, Equatable {
         try take(.sendsLocalTime, &sendsLocalTime)
     }
 
-    /// Where somebody goes whom the hardware says to go in this direction.
+    /// Returns the real direction for the one that the hardware reports, applying `swapsDirections`.
     func way(_ told: Direction?) -> Direction? { swapsDirections ? told?.opposite : told }
 
-    /// Whether it speaks at night and on holidays too.
+    /// Whether the device polls or sends heartbeats at night and on holidays too.
     var isAlwaysHeard: Bool { make.has(.pollSeconds) || sendsSignsOfLife }
 
     /// The settings that differ from the defaults although the make does not have them.

@@ -10,7 +10,7 @@ import Foundation
 struct GateListener: Sendable, Codable, Equatable {
     /// Also the only MQTT client identifier with which it may subscribe, and the only AMQP queue that it may declare.
     let user: String
-    /// The user as MQTT wants it, where that is different.
+    /// The user's MQTT login, where it differs from `user`.
     let mqttUser: String?
     let mqttTopic: String
     let bindingKey: String

@@ -7,7 +7,7 @@ import Service
 struct Management: Sendable {
     let hosts: BrokerManagement
 
-    /// The broker's answer was not what it should be.
+    /// An unsuccessful answer from the management interface.
     struct Failure: Error, CustomStringConvertible {
         let description: String
     }
@@ -18,7 +18,7 @@ struct Management: Sendable {
         let tags: Tags
     }
 
-    /// What a user may write and read in a virtual host, all of it or, for a topic permission, under which keys.
+    /// A user's write and read patterns in a virtual host; for a topic permission they match routing keys.
     struct Right: Decodable, Sendable {
         let user: String
         let vhost: String
@@ -40,7 +40,7 @@ struct Management: Sendable {
         }
     }
 
-    /// - Parameter path: the parts of the address behind `/api/`, as they are called.
+    /// Sends a GET to the path components after `/api/`, given unescaped, and decodes the JSON answer.
     func get<Answer: Decodable>(_ path: String..., as type: Answer.Type) async throws -> Answer {
         try JSONDecoder().decode(Answer.self, from: await exchange(.get, path, nil))
     }

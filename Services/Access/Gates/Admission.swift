@@ -9,10 +9,10 @@ enum RefusalReason: String, Sendable, Codable, CaseIterable {
     case unreadable
     case unknownCard
     case blocked
-    /// Its owner has a temporary card.
+    /// The card's owner has a temporary card.
     case suspended
     case expired
-    /// Its owner neither learns nor works at the gate's school.
+    /// The card's owner neither studies nor works at the gate's school.
     case notOfThisSchool
     /// The reader sees too little to tell it from another person's card.
     case ambiguous
@@ -21,7 +21,7 @@ enum RefusalReason: String, Sendable, Codable, CaseIterable {
     /// The gate decided by itself, and we know no reason.
     case byGate
 
-    /// The text for people; the catalogue has the Russian. It names nobody.
+    /// The reason's English text, which `ru.po` translates. It names nobody.
     var english: String {
         switch self {
         case .unreadable: "The card could not be read"
@@ -40,7 +40,7 @@ enum RefusalReason: String, Sendable, Codable, CaseIterable {
 /// The one rule of whether a card opens at a school on a day: for allow-lists, online questions and the guard's refusals.
 enum Admission: Sendable, Equatable {
     case opens(Card)
-    /// With the card, if it is one of the school's own people.
+    /// The reason, and the card if it belongs to one of the school's own people.
     case refused(RefusalReason, Card?)
 
     /// Whose card it is; nil for a card that is nobody's at this school, and for one that may be either of two people's.
@@ -51,7 +51,7 @@ enum Admission: Sendable, Equatable {
         }
     }
 
-    /// Nil when it opens.
+    /// Why the card is refused; nil when it opens.
     var reason: RefusalReason? {
         if case .refused(let reason, _) = self { reason } else { nil }
     }
@@ -72,7 +72,7 @@ enum Admission: Sendable, Equatable {
         return .opens(first)
     }
 
-    /// What keeps a card from opening, whatever other cards there are.
+    /// Returns why this card does not open on a day, regardless of look-alike cards; nil if it opens.
     static func fault(of card: Card, on day: Day) -> RefusalReason? {
         switch card.status {
         case .active: card.validUntil.map { $0 < day } == true ? .expired : nil
@@ -82,12 +82,12 @@ enum Admission: Sendable, Equatable {
         }
     }
 
-    /// The rule for one number, in one statement.
+    /// Decides whether a number opens at a school on a day, with one SQL statement.
     static func of(_ seen: CardNumber, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> Admission {
         try Candidates(for: [seen], in: tx).admission(of: seen, at: school, on: day)
     }
 
-    /// The cards that some numbers may be, with their owners' schools, read with one statement.
+    /// The cards that may match some numbers, with their owners' schools, read with one statement.
     struct Candidates: Sendable {
         private let byLowBits: [Int: [(card: Card, schools: [UUID])]]
 
@@ -110,7 +110,7 @@ enum Admission: Sendable, Equatable {
         }
     }
 
-    /// The cards of those who learn or work at a school, but for ended ones.
+    /// Returns the cards of a school's pupils and staff, except ended ones.
     static func cards(of school: UUID, in tx: borrowing Transaction) throws -> [Card] {
         try tx.records(
             """

@@ -1,7 +1,7 @@
 import RabbitMQ
 
 extension BrokerStatus {
-    /// Why a consumer in this state gets nothing; nil while it does.
+    /// Why a consumer in this state receives no messages; nil while it is connected.
     var trouble: String? {
         switch self {
         case .connected, .blocked: nil

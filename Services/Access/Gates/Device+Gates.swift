@@ -12,13 +12,15 @@ extension Device {
         try all(of: school, in: tx).filter { !$0.isEnded }
     }
 
-    /// The number in our list that one of its user numbers would be. A ZKTeco terminal has the list's users apart from its own.
+    /// Converts a user number of this device to the allow-list's; nil if it cannot be one.
+    ///
+    /// A ZKTeco terminal numbers the list's users apart from its own.
     func listUser(_ user: String) -> Int? {
         guard settings.keepsList, let number = Int32(user).map(Int.init) else { return nil }
         return settings.make == .zkTeco ? ZKTecoTerminal.listUser(ofPIN: number) : number
     }
 
-    /// Where some devices stand, each place once; nil for none.
+    /// Returns the distinct places of the devices, quoted and joined by commas; nil for no devices.
     static func places(of devices: [Device]) -> String? {
         devices.isEmpty ? nil : Set(devices.map(\.place)).sorted().map { "«\($0)»" }.joined(separator: ", ")
     }

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 
 extension Encodable {
-    /// As the body of a message on `school.edge`.
+    /// Encodes the value as the JSON body of a message on `school.edge`.
     func edgeJSON() throws -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -14,15 +14,15 @@ extension Encodable {
 struct GateStatus: Codable, Sendable, Equatable {
     /// The version of the list that the gate holds wholly; 0 asks for the whole list.
     var list: Int64?
-    /// Its fire input.
+    /// Whether the gate's fire input is active.
     var fire: Bool?
-    /// What it wants the installer to know.
+    /// A problem that the gate reports to the installer.
     var problem: String?
-    /// From the bridge: how an IronLogic controller hears its readers, as it said when it started.
+    /// From the bridge: the reader protocol that an IronLogic controller reported at start-up.
     var readerProtocol: String?
     /// From the bridge: the mode of a ZKTeco terminal that is not served.
     var deviceType: String?
-    /// From a bridge that runs alone. A status with it is no sign of life.
+    /// From a standalone bridge: a call that it refused. Such a status is no sign of life.
     var refusedCall: RefusedCall?
 }
 
@@ -30,13 +30,13 @@ struct GateStatus: Codable, Sendable, Equatable {
 struct RefusedCall: Codable, Sendable, Equatable {
     enum Reason: String, Codable, Sendable, CaseIterable {
         case wrongPassword, wrongAddress
-        /// These two do not tell which device has called.
+        /// Reasons for which the calling device is not known.
         case noPassword, unknownCaller
     }
 
     let reason: Reason
     let address: String
-    /// The last signs of the name or serial number that it gave. The whole may be a secret, or another school's.
+    /// The last characters of the caller's name or serial number. The whole may be a secret, or another school's.
     var nameEnding = ""
 }
 
@@ -47,7 +47,7 @@ struct GateQuestion: Codable, Sendable, Equatable {
     var card: String
     /// The notation of `card`, where it is not the device's usual one.
     var form: String?
-    /// As in a reading.
+    /// The direction of passage, written as in a reading.
     var direction: String?
 }
 
@@ -55,7 +55,7 @@ struct GateQuestion: Codable, Sendable, Equatable {
 struct GateAnswer: Codable, Sendable, Equatable {
     var id: String
     var allow: Bool
-    /// A stable English code.
+    /// The reason for the decision, as a stable English code.
     var reason: String
     /// In Russian, for the gate's display. It names nobody.
     var text: String
@@ -66,7 +66,7 @@ struct GateAnswer: Codable, Sendable, Equatable {
 /// A gate collects all parts with the same `version` and `since`, and then applies every `remove` before any `add`.
 struct GateList: Codable, Sendable, Equatable {
     struct Entry: Codable, Sendable, Hashable {
-        /// In the device's notation and byte order.
+        /// The card's number in the device's notation and byte order.
         var card: String
         /// The card's number at its school: small, and never another card's.
         var user: Int
@@ -74,11 +74,11 @@ struct GateList: Codable, Sendable, Equatable {
         var until: Day?
     }
 
-    /// What the gate holds afterwards.
+    /// The list's version once this message is applied.
     var version: Int64
     /// The version that the changes apply to; nil for the whole list, which replaces all.
     var since: Int64?
-    /// From 1.
+    /// This part's number, counted from 1.
     var part = 1
     var parts = 1
     var add: [Entry] = []

@@ -4,19 +4,21 @@ import Messaging
 import RabbitMQ
 import Service
 
-/// Publishes to gates, past the outbox: what is lost is asked for or sent again, and is worth nothing later.
+/// Publishes to gates directly, without the outbox:
+/// a lost message is requested or sent again, and a late one is useless.
 ///
-/// Each has a connection of its own, made with the first message, so answers do not wait behind lists. Whoever made it closes it.
+/// Each value has its own connection, opened with the first message, so answers do not wait behind lists.
+/// Its creator closes it.
 struct GatePost: Sendable {
     /// The last word of the routing key.
     enum Kind: String, Sendable {
         case answer, list, mode
 
-        /// How long it waits for a gate that is away.
+        /// How long a message waits in the queue of a gate that is offline.
         var lifetime: Duration { self == .answer ? .seconds(5) : .seconds(600) }
     }
 
-    /// A body with its addressee.
+    /// An encoded message with the name of the gate that it is for.
     struct Letter: Sendable {
         var name: String
         let kind: Kind
@@ -45,9 +47,9 @@ struct GatePost: Sendable {
         try await send([Letter(body, to: name, kind: kind)])
     }
 
-    /// Returns when the broker has answered for all of them, which says nothing of whether a gate listens.
+    /// Publishes messages and returns when the broker has answered for all, whether or not a gate listens.
     ///
-    /// - Throws: `PublishFailure` when the broker is away or does not let Access write to gates.
+    /// - Throws: `PublishFailure` when the broker is down or does not let Access write to gates.
     func send(_ letters: [Letter]) async throws {
         do {
             try await publisher.publish(

@@ -8,7 +8,7 @@ import Synchronization
 struct ModeReplies: RepeatedWork {
     static let name = "replies to gates"
 
-    /// The gates whose statuses this copy has taken and not answered yet.
+    /// The gates whose statuses this instance has consumed and not answered yet.
     final class Owed: Sendable {
         private let gates = Mutex<[UUID: Device]>([:])
         fileprivate let signal = CommitSignal()

@@ -4,7 +4,7 @@ import Postgres
 
 /// A gate's status is a sign of life, confirms its list, may start fire mode, and is answered with the school's mode.
 enum WhenStatusArrives {
-    /// A queue of its own, so that a fire input does not wait behind a backlog of readings.
+    /// Returns the consumer of statuses, with its own queue so that a fire input does not wait behind readings.
     static func hearing(replies: ModeReplies.Owed) -> Hearing {
         Hearing(
             queue: "access.status", exchange: .edge, order: .single,
@@ -37,9 +37,10 @@ enum WhenStatusArrives {
         tx.afterCommit { replies.add(gates) }
     }
 
-    /// In Wiegand mode IronLogic compares three bytes. A reversed number cannot be cut, so a width that was chosen for it stays.
+    /// Sets an IronLogic device's card width to 24 bits, since in Wiegand mode it compares three bytes.
     ///
-    /// A row that somebody holds is passed over: the next status says the same.
+    /// A reversed number cannot be cut, so a width chosen for it stays.
+    /// A locked row is skipped: the next status says the same.
     private static func narrowToWiegand(_ device: Device, in tx: borrowing Transaction) throws {
         let cards = device.settings.cards
         guard device.settings.make == .ironLogic, cards.bits != 24, !cards.isReversed || cards.bits == nil else { return }

@@ -2,28 +2,29 @@ import Foundation
 import Kernel
 import Postgres
 
-/// When a device was last heard, and what about it needs its operator.
+/// When a device last sent a message, and which of its problems need the operator.
 struct DeviceHealth: Sendable, Equatable {
-    /// Its last message of any kind; nil before the first.
+    /// When the device last sent a message of any kind; nil before the first.
     var heardAt: Date?
-    /// Whether it was found silent and has said nothing since.
+    /// Whether the device was found silent and has sent nothing since.
     var isSilent = false
-    /// What is wrong with its newest message of some kind, if that came within a day. A card of nobody is no fault of the device,
-    /// and a call that was not let in is over once the device has been heard again.
+    /// The fault of the device's newest message of some kind, if that came within a day.
+    ///
+    /// An unknown card is no fault of the device, and a refused call stops counting once the device gets through again.
     var fault: DeviceMessage.Fault?
-    /// Whether it was sent changes of its list again and again, and has confirmed none.
+    /// Whether the device was repeatedly sent changes of its list, and has confirmed none.
     var isListBehind = false
 
     private static let refusals: [String] = RefusedCall.Reason.allCases.map(\.rawValue)
 
-    /// When the row `device` was last heard. A call that was not let in may be anybody's.
+    /// SQL for when the row `device` last sent a message. Refused calls do not count, as they may be anybody's.
     static let heard: SQL = """
         greatest(device.last_seen_at, (
             select max(received_at) from device_message m
             where m.device_id = device.id and coalesce(m.fault, '') <> all(\(refusals))))
         """
 
-    /// Of each device of a school that is in service.
+    /// Returns the health of each of a school's devices in service, by ID.
     static func all(of school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> [UUID: DeviceHealth] {
         let deliveries = try transaction.records(
             "select device_id, held, confirmed_at, sent, attempts, requests, repeated_at, due_at from list_delivery where school_id = \(school)"

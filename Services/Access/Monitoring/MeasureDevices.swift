@@ -5,7 +5,7 @@ import Metrics
 import Postgres
 import Service
 
-/// Shows each device in the metrics: its school, whether it is in service, and when any copy last heard it.
+/// A job that exports each device's metrics: its school, whether it is in service, and its last message's time.
 struct MeasureDevices: RepeatedWork {
     static let name = "devices measured"
 

@@ -6,7 +6,7 @@ extension RefusedCall {
     /// A controller that polls and has not been heard for so long may be the one that is refused.
     private static let longestPause: TimeInterval = 300
 
-    /// Puts it among the last messages of the device that it names. If it names none, of each device that may have made it.
+    /// Adds the call to the last messages of the device that it names or, if it names none, of each possible caller.
     ///
     /// - Parameter devices: the one that it names, or all of its make.
     func note(for devices: [Device], at now: Date, in tx: borrowing Transaction) throws {

@@ -24,7 +24,8 @@ enum Silence {
         let since: Date
     }
 
-    /// Finds the devices that have fallen silent; gives how many. One that was never heard is still being installed.
+    /// Publishes a silence for each device newly silent, and returns how many.
+    /// One never heard is still being installed.
     static func begin(at now: Date, of devices: ItemFilter = .all, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let quiet = try transaction.records(
             """
@@ -81,7 +82,7 @@ enum Silence {
         return try passages(at: school, inHourBefore: now, zone, in: transaction).values.reduce(0, +) >= busy ? Set(usual.keys) : []
     }
 
-    /// By device, those that were told as they happened: a terminal whose log is brought as a file is never silent.
+    /// Counts an hour's passages by device, only those received within it: an imported log never makes a device silent.
     private static func passages(
         at school: UUID, inHourBefore end: Date, _ zone: SchoolZone, in transaction: borrowing Transaction
     ) throws -> [UUID: Int] {

@@ -7,7 +7,7 @@ import Service
 /// Looks for devices that have fallen silent.
 struct NoticeSilentDevices: RepeatedWork {
     static let name = "silent devices"
-    /// After a start, what devices have sent may still wait at the broker.
+    /// How long the job waits after a start, since devices' messages may still be queued at the broker.
     private static let catchingUp: TimeInterval = 240
 
     let database: Database

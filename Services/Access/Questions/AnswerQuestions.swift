@@ -10,11 +10,12 @@ import Synchronization
 ///
 /// It has its own queue, and its own connections to broker and database, so that a backlog of readings or a slow page delays no answer.
 struct AnswerQuestions: ServiceLifecycle.Service {
-    /// The broker drops what has waited longer than a gate does: MQTT carries no time by which we could tell.
+    /// The questions' queue. It drops those older than a gate waits for,
+    /// as MQTT carries no time by which we could tell.
     static let queue = ExpiringQueue(
         "access.questions", from: SchoolExchange.edge.rawValue, key: "device.*.question", lifetime: .seconds(2))
 
-    /// How many are handled at once. Each is begun when it arrives, so none grows stale in our hands.
+    /// How many questions are handled at once. Each is begun when it arrives, so none grows stale in this process.
     private static let prefetch = 100
 
     /// Lets `/ready` see the consumer while it runs.
@@ -25,7 +26,7 @@ struct AnswerQuestions: ServiceLifecycle.Service {
 
         fileprivate let consumer = Mutex<Consumer?>(nil)
 
-        /// Not vital: gates decide by themselves meanwhile, and pages do not depend on it.
+        /// The readiness check. It is not vital: gates decide by themselves meanwhile, and pages do not depend on it.
         var concern: ReadinessCheck { ReadinessCheck("questions", isVital: false) { try self.state() } }
 
         func state() throws -> String {

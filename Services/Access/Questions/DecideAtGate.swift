@@ -28,7 +28,9 @@ struct DecideAtGate: Sendable {
         device.settings.cards.read(question.card, as: question.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) })
     }
 
-    /// Three statements for a card on the way in. Lessons are read only for a way that may lead out, and presence only where it decides.
+    /// Decides the question, with three statements for a card on the way in.
+    ///
+    /// Lessons are read only for a way that may lead out, and presence only where it decides.
     func decide(in tx: borrowing Transaction) throws -> Decision {
         let school = device.schoolID
         let zone = try Directory.zone(of: school, in: tx)
@@ -64,10 +66,12 @@ struct DecideAtGate: Sendable {
         }
     }
 
-    /// - Parameter outcome: the reason of the answer, or why there was none.
+    /// Counts a question in the metrics under its answer's reason, or the reason why it got none.
     static func count(_ outcome: String) { Counter(label: "access_questions_total", dimensions: [("outcome", outcome)]).increment() }
 
-    /// Where the card names nobody, anybody counts whose card it may be or was until lately: one of two look-alikes, a pupil who left today.
+    /// Whether the card's holder is inside the school.
+    ///
+    /// If the card names nobody, any possible or recent holder counts: one of two look-alikes, a pupil who left today.
     private func isInside(_ person: UUID?, orHolderOf number: CardNumber, on day: Day, in tx: borrowing Transaction) throws -> Bool {
         let inside: SQL = "presence.school_id = \(device.schoolID) and \(Presence.isInside(on: day, at: now))"
         if let person {

@@ -18,14 +18,14 @@ enum GateVerdict: Sendable, Equatable {
         var isFire = false
         /// Why the card does not open; nil when it does.
         var fault: RefusalReason?
-        /// Nil when neither the gate nor its settings say.
+        /// The direction of passage; nil when neither the gate nor its settings give one.
         var direction: Direction?
         /// Whether somebody whose card it may be is inside.
         var isInside = false
         var exit = PupilsDay.Exit.free
     }
 
-    /// Only the early-leave rule closes the way out, and nothing does in fire mode.
+    /// Decides from the facts. Only the early-leave rule closes the way out, and nothing does in fire mode.
     init(_ facts: Facts) {
         let isLeaving = facts.direction.map { $0 == .left } ?? facts.isInside
         if facts.isFire {
@@ -39,15 +39,16 @@ enum GateVerdict: Sendable, Equatable {
         }
     }
 
-    /// When the database fails or is slow. Nil on the way in: a gate without an answer decides by its own list, where a refusal would shut
-    /// everybody out.
+    /// Returns the verdict for when the database fails or is slow; nil on the way in.
+    ///
+    /// A gate without an answer decides by its own list, where a refusal would shut everybody out.
     static func afterFailure(direction: Direction?) -> GateVerdict? { direction == .entered ? nil : .undecided }
 
     var allows: Bool {
         if case .refused = self { false } else { true }
     }
 
-    /// What the guard is shown; nil when there is nothing to see.
+    /// The card's problem that the guard is shown; nil if it has none.
     var fault: RefusalReason? {
         switch self {
         case .letOut(let reason), .refused(let reason): reason
@@ -67,7 +68,7 @@ enum GateVerdict: Sendable, Equatable {
         }
     }
 
-    /// The text for the gate's display; the catalogue has the Russian.
+    /// The English text for the gate's display, which `ru.po` translates.
     var english: String {
         switch self {
         case .admitted, .undecided: "Please pass"
@@ -82,7 +83,7 @@ enum GateVerdict: Sendable, Equatable {
         GateAnswer(id: question.id, allow: allows, reason: code, text: Self.catalogue.text(english, .russian))
     }
 
-    /// Access's own. A file that cannot be read has stopped the start.
+    /// Access's translations. Load errors are ignored here, since an unreadable file has already stopped the start.
     static let catalogue: Catalogue = {
         var catalogue = Catalogue()
         try? catalogue.add(Bundle.module.bundleURL.appendingPathComponent("Views/ru.po").path)

@@ -7,11 +7,12 @@ import Synchronization
 
 /// Handles one message of the questions' queue: reads it, decides, answers, and only then writes anything.
 final class QuestionDesk: Sendable {
-    /// Of a whole question, and of each text in it.
+    /// The size limits of a whole question, and of each text in it.
     private static let maximumBytes = (message: 4096, text: 200)
     /// How often a faultless question is kept for the device's page.
     private static let samplePause: TimeInterval = 60
-    /// How many questions of one device are in hand at once. All schools share the queue, and a device gone wild must not fill it.
+    /// The most questions of one device handled at once.
+    /// All schools share the queue, and a faulty device must not fill it.
     static let mostOfOneDevice = 20
 
     private let deciding: Database
@@ -19,7 +20,7 @@ final class QuestionDesk: Sendable {
     private let logger: Logger
     private let patience: Duration
     private let send: @Sendable (GateAnswer, _ gate: String) async throws -> Void
-    /// By the device's name: its only direction as last read, for a time without the database.
+    /// The last known direction of each one-way device, by name, for use while the database is down.
     private let directions = Mutex<[String: Direction]>([:])
     private let inHand = Mutex<[String: Int]>([:])
     private let lastSamples = Mutex<[UUID: Date]>([:])
@@ -55,7 +56,7 @@ final class QuestionDesk: Sendable {
         if problem != nil || isSampleDue(asked.device.id, at: now) { await note(delivery, from: name, fault: problem, at: now) }
     }
 
-    /// - Returns: how many of the device's questions are in hand now.
+    /// Changes the count of a device's questions in progress, and returns the new count.
     @discardableResult
     private func count(_ change: Int, of name: String) -> Int {
         inHand.withLock { counts in
@@ -65,7 +66,7 @@ final class QuestionDesk: Sendable {
         }
     }
 
-    /// - Returns: nil when the device is not in service, or the database has failed.
+    /// Decides a question and sends the answer; returns nil when the device is not in service or the database fails.
     private func answer(_ question: GateQuestion, of name: String, at now: Date) async -> DecideAtGate? {
         do {
             let decided = try await withDeadline(patience) { [deciding] in

@@ -4,12 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// That a child's card is blocked, in a line: a fragment of the family's home page. It is empty once the school has given another.
+/// The line on the family's home page that says a child's card is blocked; empty once the card is replaced.
 struct BlockedCards: Encodable, Sendable {
     let title: String
     let consequence: String
 
-    /// - Parameter cards: those that have not ended, the one changed last at the end.
+    /// Returns nil if no card is blocked, or the blocked one has been replaced.
+    ///
+    /// - Parameter cards: the child's cards that have not ended, the one changed last at the end.
     init?(among cards: [Card], _ visit: Visit) {
         guard let blocked = cards.last(where: { $0.status == .blocked }) else { return nil }
         let working = cards.filter { $0.status == .active && ($0.validUntil ?? visit.today) >= visit.today }

@@ -5,13 +5,13 @@ import Kernel
 import Postgres
 import Web
 
-/// «Безопасность» (AX-06, JR-20): what opens doors for each child, a way to block what was lost at once, and what is to be known of cards.
+/// «Безопасность» (AX-06, JR-20): each child's cards, a button to block a lost one at once, and advice on cards.
 struct SecurityPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: String
         let kind: String
         let state: Tag
-        /// Where it is blocked, or opened again; nil for whoever may only look, and when the school has blocked it.
+        /// The URL that blocks or unblocks the card; nil for a read-only viewer, and when the school has blocked it.
         let address: String?
         let button: String
     }

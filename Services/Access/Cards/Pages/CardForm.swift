@@ -7,7 +7,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the school does with a child's cards.
+/// Handles the school's forms for a child's cards: assigning one, lending a temporary one, changing a status.
 struct CardForm {
     struct Fields: Inputs {
         let number = CardNumberInput(.tr("Number"), hint: .tr("As printed on the card or sent by the reader; any notation will do."))
@@ -26,7 +26,7 @@ struct CardForm {
     let database: Database
     let outbox: Outbox
 
-    /// A refused number is answered with the page, also to a client that asks for JSON.
+    /// Assigns a card to a child. A refused number is answered with the page, also to a client that asks for JSON.
     func assign(_ visit: Visit) async throws -> Answer {
         let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
         var errors = FieldErrors()

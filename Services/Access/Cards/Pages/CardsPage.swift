@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A child's cards: giving one, blocking a lost one, taking one back, and a temporary one for whoever has forgotten his.
+/// The page of a child's cards, where the school assigns, blocks and takes back cards, and lends a temporary one.
 struct CardsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: String
@@ -40,7 +40,7 @@ struct CardsPage: Page {
     let className: String
     let accent: String
     let address: String
-    /// The cards of his class.
+    /// The URL of the cards of the child's class.
     let back: String
     let done: String?
     let cards: [Row]
@@ -50,11 +50,11 @@ struct CardsPage: Page {
     let hasLate: Bool
     /// Nil while the child has a temporary card, and when the school has no free one.
     let offer: Offer?
-    /// Why he got no temporary card, when none is offered any more.
+    /// The error of the temporary-card form, when that form is no longer shown.
     let alarm: String?
-    /// Where temporary cards are kept, when there is none to give.
+    /// The URL of the school's temporary cards, when the child has none and none is free.
     let spares: String?
-    /// None for whoever has left the school.
+    /// The fields of the form that assigns a card; not shown for a child who has left the school.
     let fields: [Field]
     let mayGet: Bool
 }
@@ -115,7 +115,7 @@ extension CardsPage {
 }
 
 extension CardsPage.Row {
-    /// - Parameter label: of a temporary card that he has now: what stands on it.
+    /// - Parameter label: the number written on the card, if it is the child's current temporary one.
     fileprivate init(_ card: Card, label: Int?, _ visit: Visit) {
         number = card.written ?? card.number.text
         kind = [visit.tr(card.kind.english), label.map { "№ \($0)" }].compactMap(\.self).joined(separator: " ")

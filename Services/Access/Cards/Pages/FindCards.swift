@@ -15,12 +15,12 @@ struct FindCards {
         let isPupil: Bool
         let cards: [Card]
 
-        /// Whether he has no card that opens doors, nor one that will when a temporary card is returned.
+        /// Whether the holder has no card that opens doors, nor one that will when a temporary card is returned.
         var hasNone: Bool { !cards.contains { $0.status == .active || $0.status == .suspended } }
     }
 
     enum Wanted: Sendable, Equatable {
-        /// By name, class, number of the lists or card.
+        /// A search by name, class, roster number or card.
         case typed(String)
         case ofClass(UUID)
         case without
@@ -28,7 +28,7 @@ struct FindCards {
 
     let school: UUID
 
-    /// Everybody of the school with his cards, by class and name.
+    /// Returns the school's pupils with their cards, ordered by class and name.
     func pupils(in tx: borrowing Transaction) throws -> [Holder] {
         let pupils = try Directory.pupils(ofSchool: school, in: tx)
         let cards = try Card.open(of: pupils.map(\.id), in: tx)
@@ -39,7 +39,7 @@ struct FindCards {
         }
     }
 
-    /// Those of them who are meant by what was typed or held to a reader, and one of the staff whose card it is.
+    /// Returns the pupils who match the typed text or card number, and any staff member who holds that card.
     func find(_ typed: String, among pupils: [Holder], in tx: borrowing Transaction) throws -> [Holder] {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
         let holders = Set(try CardNumber.lookUp(typed: typed) { try Self.holders(of: $0, in: tx) })

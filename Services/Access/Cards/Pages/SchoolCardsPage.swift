@@ -15,9 +15,9 @@ struct SchoolCardsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let className: String
-        /// His number in the lists.
+        /// The pupil's roster number.
         let number: String?
-        /// Where his cards are; nil for the staff.
+        /// The URL of the pupil's cards; nil for staff.
         let address: String?
         let cards: [Line]
         let hasCards: Bool

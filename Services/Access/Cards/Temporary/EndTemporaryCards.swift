@@ -7,8 +7,9 @@ import Messaging
 import Postgres
 import Service
 
-/// When the last day of a temporary card is over, its owner's own card opens doors again by itself (D-11). The temporary one is asked for
-/// until it lies at the school.
+/// A scheduled job that ends expired temporary cards, so that their holders' own cards open doors again (D-11).
+///
+/// A temporary card is shown as outstanding until it is back at the school.
 struct EndTemporaryCards: RepeatedWork {
     static let name = "temporary cards"
 

@@ -4,14 +4,15 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Somebody has forgotten, lost or broken his card and gets one of the school's for some days: with all rights of his own (D-11), which is
-/// suspended meanwhile.
+/// Lends a temporary card for some days to someone who has forgotten, lost or broken their own.
+///
+/// It has all the rights of the own card (D-11), which is suspended meanwhile.
 struct GiveTemporaryCard {
     /// For how many days a temporary card may be given.
     static let maximumDays = 60
 
     enum Refused: Error, Equatable {
-        /// Somebody else has it, or the school has it no more.
+        /// Somebody else holds the card, or the school no longer has it.
         case isAway
         /// The person has left the school.
         case hasLeft
@@ -23,7 +24,7 @@ struct GiveTemporaryCard {
     let until: Day
     let today: Day
 
-    /// - Returns: the one that he has now. Whoever has one gets no second one: only its end may be another.
+    /// Returns the temporary card that the person now holds. If they already had one, only its last day changes.
     @discardableResult
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> SpareCard {
         try CardHands.wait(in: transaction)

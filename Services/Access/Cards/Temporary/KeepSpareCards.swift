@@ -4,11 +4,11 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The school puts a card among its temporary ones.
+/// Adds a card to a school's stock of temporary cards.
 struct AddSpareCard {
     enum Refused: Error, Equatable {
         case belongsToSomebody
-        /// It is one of them already.
+        /// The card is already a temporary one.
         case isKnown
     }
 
@@ -16,7 +16,7 @@ struct AddSpareCard {
     let number: CardNumber
     let written: String
 
-    /// - Returns: what to write on it.
+    /// Adds the card and returns the label to write on it.
     func run(in transaction: borrowing Transaction) throws -> Int {
         try CardHands.wait(in: transaction)
         guard try SpareCard.alike(number, in: transaction) == nil else { throw Refused.isKnown }
@@ -34,10 +34,10 @@ struct AddSpareCard {
     }
 }
 
-/// A temporary card comes back to the school, or is lost or broken for good.
+/// Takes a temporary card back, or writes it off as lost or broken.
 struct TakeBackSpareCard {
     let spare: UUID
-    /// Whether the school has it no more.
+    /// Whether the card is written off.
     var isLost = false
 
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws {

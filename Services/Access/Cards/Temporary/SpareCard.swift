@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A card of the school's own for whoever has forgotten or lost his (AX-04): it lies at the school, or a child has it.
+/// A card that the school lends to someone who has forgotten or lost their own (AX-04); in stock or lent out.
 struct SpareCard: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
@@ -17,7 +17,7 @@ struct SpareCard: Sendable, Equatable {
     let givenOn: Day?
     /// The last day on which it opens doors.
     let validUntil: Day?
-    /// Whether it opens doors now; it may be with somebody longer than that.
+    /// Whether the card opens doors now; its holder may keep it past its last day.
     let isOpen: Bool
 
     private static let columns: SQL = """

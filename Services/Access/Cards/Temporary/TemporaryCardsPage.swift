@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The cards that a school keeps for whoever has forgotten his (AX-04): which lie here, who has the others.
+/// The page of a school's temporary cards (AX-04): which are in stock, and who holds the others.
 struct TemporaryCardsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         /// As it is written on the card: «№ 7».
@@ -33,7 +33,7 @@ struct TemporaryCardsPage: Page {
 }
 
 extension TemporaryCardsPage {
-    /// Of the card that has just been added.
+    /// The query parameter with the label of the card that has just been added.
     static let label = Input.whole("label", in: 1...1_000_000)
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {

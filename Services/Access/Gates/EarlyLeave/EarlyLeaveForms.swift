@@ -17,7 +17,7 @@ struct PermissionInputs: Inputs {
 /// Sets the school's rule; gives and withdraws permissions.
 struct EarlyLeaveForms {
     static let when = PermissionInputs()
-    /// A pupil of the class, or the class itself for all of them.
+    /// The ID of a pupil of the class, or of the class itself for all its pupils.
     static let who = Input.identifier("pupil", .tr("Who may leave")).ifEmpty(.tr("Choose who may leave."))
     static let permission = Input.identifier("permission")
     static let lastGrade = Input.whole("grade", .tr("Who needs a permission"), in: EarlyLeaveRule.grades).optional
@@ -72,7 +72,9 @@ struct EarlyLeaveForms {
         return .seeOther(Routes.address("/access/classes/{class}/early-leave", id, query: ["withdrawn": "1"]))
     }
 
-    /// A permission that somebody has replaced meanwhile is not called withdrawn: the child could still leave by the new one.
+    /// Withdraws the permission that the form names.
+    ///
+    /// One that was replaced meanwhile gives an error, since the child could still leave by the new one.
     private func withdraw(_ visit: Visit, from pupils: @escaping @Sendable (borrowing Transaction) throws -> [UUID]) async throws {
         let id = try await visit.formReader().read(Self.permission)
         try await database.transaction { tx in

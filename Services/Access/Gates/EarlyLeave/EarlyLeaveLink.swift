@@ -7,7 +7,7 @@ import Web
 /// The line on a family's attendance page that leads to a child's permissions.
 struct EarlyLeaveLink: Encodable, Sendable, Equatable {
     let address: String
-    /// His nearest permission.
+    /// The day and time of the child's next permission, in words.
     let next: String?
 
     /// The links of those children to whom the rule applies.

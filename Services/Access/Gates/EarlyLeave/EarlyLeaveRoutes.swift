@@ -5,7 +5,7 @@ import Postgres
 import Service
 import Web
 
-/// The addresses of early leaving, and who may use them.
+/// The routes of early leaving and their permissions.
 struct EarlyLeaveRoutes {
     let database: Database
 
@@ -58,7 +58,7 @@ struct EarlyLeaveRoutes {
         ) { try await forms.withdrawInClass($0) }
     }
 
-    /// The school's page for whoever has it, and else the class teacher's first class.
+    /// Redirects to the school's page if the viewer may see it, else to the class teacher's first class.
     private func start(_ visit: Visit) async throws -> Answer {
         let address = try await database.read { tx -> String in
             if let school = try Directory.schools(of: visit.viewer, .seeEarlyLeave, in: tx).first {

@@ -7,12 +7,12 @@ import Postgres
 enum EarlyLeaveRule {
     static let grades = 1...11
 
-    /// Nil where the school has no such rule.
+    /// Returns the highest grade whose pupils need a permission; nil where the school has no such rule.
     static func lastGrade(at school: UUID, in tx: borrowing Transaction) throws -> Int? {
         try lastGrades(at: [school], in: tx)[school]
     }
 
-    /// The same of several schools; those without the rule are left out.
+    /// Returns each school's highest grade that needs a permission; schools without the rule are left out.
     static func lastGrades(at schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: Int] {
         guard !schools.isEmpty else { return [:] }
         let rows = try tx.rows(
@@ -25,7 +25,8 @@ enum EarlyLeaveRule {
         return grade <= lastGrade
     }
 
-    /// Inlined into a filter, this crashes the optimiser of Swift 6.3.1 (CopyPropagation).
+    /// Whether the rule applies to a child.
+    /// Inlined into a filter, this crashes Swift 6.3.1's optimiser (CopyPropagation).
     @inline(never) static func covers(_ child: ChildRecord, lastGrade: Int?) -> Bool {
         covers(grade: child.className?.grade, lastGrade: lastGrade)
     }

@@ -3,11 +3,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A parent's or the class teacher's word that a pupil may go out on a day from some time on.
+/// A parent's or the class teacher's permission for a pupil to leave school on a day, from some time on.
 ///
 /// Family and teacher have one each for a day, and the earlier time counts. Either may withdraw the other's.
 struct LeavePermission: Sendable, Equatable {
-    /// The same for all pupils to whom it was given at once.
+    /// The ID, shared by all pupils who were given the permission together.
     let id: UUID
     let personID: UUID
     let day: Day
@@ -15,17 +15,19 @@ struct LeavePermission: Sendable, Equatable {
     let isByTeacher: Bool
     let givenBy: UUID
 
-    /// What holds for some pupils from a day on.
+    /// Returns the pupils' valid permissions from a day on.
     static func of(pupils: [UUID], from day: Day, in tx: borrowing Transaction) throws -> [LeavePermission] {
         pupils.isEmpty ? [] : try holding("l.person_id = any(\(pupils)) and l.day >= \(day)", in: tx)
     }
 
-    /// What holds at a school on a day.
+    /// Returns a school's valid permissions for a day.
     static func of(school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [LeavePermission] {
         try holding("l.school_id = \(school) and l.day = \(day)", in: tx)
     }
 
-    /// What somebody else than its giver has withdrawn from some pupils, from a day on, unless that side has given another since.
+    /// Returns the pupils' permissions, from a day on, that somebody other than the giver has withdrawn.
+    ///
+    /// One is left out if the giver's side, family or teacher, has given another since.
     static func overruled(pupils: [UUID], from day: Day, in tx: borrowing Transaction) throws -> [(permission: LeavePermission, by: UUID)] {
         guard !pupils.isEmpty else { return [] }
         return try tx.records(
@@ -41,7 +43,7 @@ struct LeavePermission: Sendable, Equatable {
         ) { row in (try LeavePermission(row: row), try row["withdrawn_by", as: UUID.self]) }
     }
 
-    /// A pupil who has moved is no longer in the class for which it was given.
+    /// Returns the permissions that match a condition, are not withdrawn, and whose pupil is still in the same class.
     private static func holding(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
         try tx.records(
             """

@@ -13,17 +13,17 @@ struct PermissionRow: Encodable, Sendable, Equatable {
 
     let who: String
     let when: String
-    /// Who gave it.
+    /// Who gave the permission, or that it comes from a note of absence.
     let source: String
-    /// The pupils of a permission that several have.
+    /// The pupils' names, for a permission given to several.
     var names: String?
     var withdrawal: Withdrawal?
 }
 
 extension PermissionRow {
-    /// A row for each permission of these pupils; those of others are left out.
+    /// Returns a row for each permission of these pupils; other pupils' permissions are left out.
     ///
-    /// - Parameter withdrawal: where the reader withdraws one; nil if he may not.
+    /// - Parameter withdrawal: the URL that withdraws a permission; nil if the viewer may not.
     static func rows(
         _ permissions: [LeavePermission], of pupils: [ChildRecord], withdrawal: String?, for visit: Visit, in tx: borrowing Transaction
     ) throws -> [PermissionRow] {
@@ -80,7 +80,7 @@ extension PermissionRow {
 }
 
 extension LeavePermission {
-    /// «сегодня с 11:30», «14 декабря с 11:30».
+    /// The permission's day and time in words: «сегодня с 11:30», «14 декабря с 11:30».
     func when(for visit: Visit) -> String {
         day == visit.today ? visit.tr("today from %@", from.text) : visit.tr("on %@ from %@", visit.format.date(day), from.text)
     }

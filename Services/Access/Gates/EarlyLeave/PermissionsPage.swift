@@ -9,7 +9,7 @@ import Web
 struct PermissionsPage: Page {
     struct Giving: Encodable, Sendable, Equatable {
         let action: String
-        /// In a class.
+        /// The choice of a pupil; only on a class's page.
         let who: Field?
         let day: Field
         let from: Field
@@ -18,20 +18,20 @@ struct PermissionsPage: Page {
     static let template = "early-leave/permissions"
     let title: String
     let section: String
-    /// Whose they are.
+    /// The name of the child or the class.
     let subject: String
-    /// The child's attendance.
+    /// The URL of the child's attendance page.
     var back: String?
-    /// The reader's classes, if he has several.
+    /// Links to the viewer's classes, if there are several.
     var classes: LinkRow?
     let done: String?
     let refused: String?
-    /// Nil where the rule does not apply.
+    /// How far the gates enforce the rule; nil where the rule does not apply.
     let enforcement: Enforcement?
     let permissions: [PermissionRow]
-    /// Those that somebody else than their giver has withdrawn.
+    /// A sentence for each permission that somebody other than its giver has withdrawn.
     var overruled: [String] = []
-    /// Nil for whoever only reads.
+    /// The form that gives a permission; nil for a viewer who may only read, or where the rule does not apply.
     let giving: Giving?
 }
 

@@ -9,11 +9,11 @@ struct PupilsDay: Sendable, Equatable {
         let number: Int
         let starts: TimeOfDay
         let ends: TimeOfDay
-        /// The part of the class that has it; nil for all of it.
+        /// The group of the class that has the lesson; nil for the whole class.
         var groupID: UUID?
     }
 
-    /// The lessons that a parent's note says he will miss; an end that is nil is open.
+    /// The range of lessons that a parent's note says the pupil will miss; a nil end is open.
     struct Absence: Codable, Sendable, Equatable {
         var first: Int?
         var last: Int?
@@ -22,20 +22,20 @@ struct PupilsDay: Sendable, Equatable {
     }
 
     enum Exit: Sendable, Equatable {
-        /// His lessons are over, or far off.
+        /// The pupil's lessons are over, or begin much later.
         case free
-        /// By a permission, or by a parent's note.
+        /// The pupil may leave by a permission, or by a parent's note.
         case permitted
         case held
     }
 
-    /// A pupil of the second shift who came to a club in the morning may go home in between.
+    /// How long before the first lesson the rule starts, so a second-shift pupil may go home after a morning club.
     static let minutesBeforeLessons = 60
 
-    /// His own, in any order.
+    /// The pupil's own lessons, in any order.
     var lessons: [Lesson]
     var absences: [Absence] = []
-    /// The earliest time of his permissions.
+    /// The earliest time from which a permission lets the pupil leave.
     var permittedFrom: TimeOfDay?
 
     func exit(at time: TimeOfDay) -> Exit {
@@ -46,9 +46,9 @@ struct PupilsDay: Sendable, Equatable {
         return absences.contains { $0.covers(next) } ? .permitted : .held
     }
 
-    /// One statement, and a second where the class is divided for a lesson.
+    /// Reads a pupil's day with one statement, and a second where the class is divided for a lesson.
     ///
-    /// - Returns: nil when the rule does not apply to this person, or his class's hours are not known.
+    /// - Returns: nil when the rule does not apply to this person, or the class's lesson times are not known.
     static func of(_ person: UUID, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> PupilsDay? {
         let found = try tx.records(
             """

@@ -18,11 +18,11 @@ struct SchoolLeavePage: Page {
     static let template = "early-leave/school"
     let title: String
     let section = "early-leave"
-    /// Of a reader who is a class teacher too.
+    /// Links to the viewer's own classes, if the viewer is a class teacher too.
     let classes: LinkRow?
     let done: String?
     let rule: String
-    /// Nil without the rule, and for a curator, who does not read pupils' attendance.
+    /// Today's permissions; nil without the rule, and for a curator, who does not read pupils' attendance.
     let today: Today?
     let enforcement: Enforcement
     let choice: Choice?

@@ -7,7 +7,7 @@ import Postgres
 /// A person or a gate's fire input starts it, and only a person ends it: an alarm panel is often reset while the building is still being cleared.
 struct FireMode: Sendable, Equatable {
     let startedAt: Date
-    /// Nil when a gate started it.
+    /// The person who started fire mode; nil when a gate did.
     let startedBy: UUID?
     /// The place of the gate whose fire input started it.
     let place: String?
@@ -18,7 +18,7 @@ struct FireMode: Sendable, Equatable {
         try tx.first("select exists (select from fire_mode where school_id = \(school) and ended_at is null)", as: Bool.self) ?? false
     }
 
-    /// The school's last times, the one that is on first.
+    /// Returns a school's latest periods of fire mode, the current one first.
     static func latest(_ count: Int, school: UUID, in tx: borrowing Transaction) throws -> [FireMode] {
         try tx.records(
             """
@@ -27,18 +27,18 @@ struct FireMode: Sendable, Equatable {
             """, as: FireMode.self)
     }
 
-    /// Takes the state of a device's fire input. Every report of an active input starts the mode, also after somebody has ended it.
+    /// Handles a report of a device's fire input. Every active report starts the mode, even after somebody ended it.
     static func heard(_ fire: Bool, from device: Device, at now: Date = Date(), in tx: borrowing Transaction) throws {
         guard fire, !device.isEnded else { return }
         try start(school: device.schoolID, person: nil, device: device.id, at: now, in: tx)
     }
 
-    /// Does nothing while it is on.
+    /// Starts a school's fire mode; does nothing if it is already on.
     static func start(school: UUID, by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try start(school: school, person: person, device: nil, at: now, in: tx)
     }
 
-    /// Does nothing while it is off.
+    /// Ends a school's fire mode; does nothing if it is off.
     static func end(school: UUID, by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try lock(school, in: tx)
         let ended = try tx.execute(
@@ -46,7 +46,7 @@ struct FireMode: Sendable, Equatable {
         if ended > 0 { try SendGateModes.ask(school, in: tx) }
     }
 
-    /// Whoever changes a school's mode, or notes that it was sent, holds this until he commits.
+    /// Locks a school's fire mode until the transaction ends; taken to change the mode or to record it as sent.
     static func lock(_ school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("select pg_advisory_xact_lock(hashtext('fire_mode'), hashtext(\(school.uuidString)))")
     }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the guard or a head switches fire mode, and reads who did so before.
+/// The page where the guard or a head switches fire mode, and sees who did so before.
 struct FirePage: Page {
     struct Earlier: Encodable, Sendable, Equatable {
         let began: String

@@ -4,9 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// The addresses of fire mode.
+/// The routes of fire mode.
 struct FireRoutes {
-    /// The switch was pressed on the guard's page.
+    /// The query parameter that says the switch was pressed on the guard's page.
     private static let back = Input.tick("back", value: "gate")
 
     let database: Database

@@ -6,15 +6,15 @@ import Web
 
 /// The partial `fire/switch`: the button that starts fire mode, or the alarm with the button that ends it.
 struct FireSwitch: Encodable, Sendable, Equatable {
-    /// Since when, and by whom; nil while it is off.
+    /// Since when fire mode is on, and who started it; nil while it is off.
     let alarm: String?
-    /// The places of devices that can neither be told a mode nor ask.
+    /// The places of the devices that do not follow fire mode, as they neither receive it nor ask online.
     let unreached: String?
     let change: Confirmation
 }
 
 extension FireSwitch {
-    /// For the guard's page, to which its button leads back. It names unreached gates only during an alarm.
+    /// Builds the switch for the guard's page, to which its button returns. Unreached gates are named only in an alarm.
     init(school: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
         let present = try FireMode.latest(1, school: school, in: tx).first { $0.endedAt == nil }
         let people = try present?.startedBy.map { try Directory.people([$0], in: tx) } ?? [:]
@@ -43,8 +43,10 @@ extension FireSwitch {
 }
 
 extension Device {
-    /// A device of our protocol reads nothing unless it keeps a list or asks. Sigur's server hears of the mode only by the answers to its
-    /// questions, and a ZKTeco terminal has no such mode.
+    /// Whether fire mode opens this device.
+    ///
+    /// A device of our protocol receives nothing unless it keeps a list or asks online.
+    /// Sigur's server learns the mode only from the answers to its questions, and a ZKTeco terminal has no such mode.
     fileprivate var followsFireMode: Bool {
         switch settings.make {
         case .own: settings.keepsList || settings.asksOnline

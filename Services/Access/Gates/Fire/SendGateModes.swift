@@ -14,10 +14,10 @@ struct SendGateModes: RepeatedWork {
     let database: Database
     let logger: Logger
     let send: @Sendable ([GatePost.Letter]) async throws -> Void
-    /// The copy that changes a mode is woken at once. The others step in if it dies first.
+    /// The polling interval. The instance that changes a mode is woken at once; the others step in if it dies first.
     var pause: Duration { .seconds(5) }
 
-    /// Notes, with the change itself, that a school's gates are to be told.
+    /// Queues the sending of a school's mode to its gates, in the transaction that changes the mode.
     static func ask(_ school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("insert into unsent_gate_mode (school_id) values (\(school)) on conflict do nothing")
         tx.afterCommit(changed)
@@ -50,7 +50,7 @@ struct SendGateModes: RepeatedWork {
 }
 
 extension SendGateModes {
-    /// A mode changes a few times a year, so each change has a connection of its own.
+    /// Creates the job with a broker connection for each sending, since a mode changes only a few times a year.
     init(_ parts: Parts) {
         self.init(database: parts.database, logger: parts.logger) { letters in
             let post = GatePost(parts)

@@ -6,16 +6,15 @@ import Postgres
 ///
 /// `SendLists` keeps the stored lists equal to the cards; everything here only reads.
 struct AllowList: Sendable, Equatable {
-    /// About 5 kB of JSON, which small controllers can take.
+    /// The most entries in one part of a message: about 5 kB of JSON, which small controllers can take.
     static let entriesOfPart = 100
 
     let id: UUID
     let version: Int64
 
-    /// What a gate needs to get from a version to the present one.
+    /// Returns the parts of the message that updates a gate's list; none if it is up to date or has no list yet.
     ///
-    /// - Parameter since: what it holds. For nil, and for a version that its list does not remember, the list comes whole.
-    /// - Returns: the parts in their order; none if it lacks nothing or has no list yet.
+    /// - Parameter since: the version that the gate holds. For nil or a forgotten version the whole list is returned.
     static func message(for device: Device, since: Int64?, in tx: borrowing Transaction) throws -> [GateList] {
         let list = try tx.first(
             "select id, version from allow_list where school_id = \(device.schoolID) and format = \(key(of: device.settings))",
@@ -46,7 +45,7 @@ struct AllowList: Sendable, Equatable {
         }
     }
 
-    /// The cards that a school's lists have given these numbers, whatever has become of them since; none after its owner's erasure.
+    /// Returns the cards for a school's allow-list user numbers, whatever their status; none after the owner's erasure.
     static func cards(ofUsers users: [Int], school: UUID, in tx: borrowing Transaction) throws -> [Int: Card] {
         guard !users.isEmpty else { return [:] }
         let found = try tx.records(
@@ -58,28 +57,28 @@ struct AllowList: Sendable, Equatable {
         return Dictionary(found, uniquingKeysWith: { first, _ in first })
     }
 
-    /// How it stands with a gate's list.
+    /// A gate's allow-list and how far it has been delivered.
     struct State: Sendable, Equatable {
         let version: Int64
         /// How many cards open.
         let cards: Int
-        /// The version that the gate has named last; nil if it never named one.
+        /// The version that the gate last reported; nil if it never reported one.
         let held: Int64?
-        /// Since when it holds that.
+        /// When the gate first reported the version in `held`.
         let confirmedAt: Date?
-        /// It was sent what it lacks several times and has said nothing.
+        /// Whether the gate has left several repeats of its list unanswered.
         let isAway: Bool
-        /// Left out, because its reader cannot tell them from another card of the school.
+        /// The cards left out because the reader cannot tell them from another card of the school.
         let alike: [Card]
-        /// Left out, because its reader sees more of them than their numbers say.
+        /// The cards left out because the reader sees more bits than their stored numbers have.
         let tooShort: [Card]
-        /// In the list, with zeros for what its reader sees and their numbers do not say.
+        /// The cards listed with zeros for the bits that the reader sees and their stored numbers lack.
         let doubtful: [Card]
 
         var isConfirmed: Bool { held == version }
     }
 
-    /// Nil for a device that keeps no list, and for the moment before its list is made.
+    /// Returns the state of a device's list; nil if it keeps none, or its list is not made yet.
     static func state(of device: Device, in tx: borrowing Transaction) throws -> State? {
         guard device.settings.keepsList else { return nil }
         let found = try tx.record(
@@ -102,7 +101,7 @@ struct AllowList: Sendable, Equatable {
             doubtful: try Card.these(found.doubtful, in: tx))
     }
 
-    /// The same text for devices that get the same list.
+    /// Returns a key that is equal for devices that get the same list.
     static func key(of settings: DeviceSettings) -> String {
         let format = settings.cards
         return "\(format.notation?.rawValue ?? "any") \(format.bits ?? 0) \(format.isReversed ? "reversed" : "plain")"

@@ -4,10 +4,12 @@ import Postgres
 
 /// The database's side of sending lists: which schools need work, and what their gates are sent.
 enum DueLists {
-    /// More cards than a school issues between two backups.
+    /// How many user numbers are skipped after a restore: more cards than a school issues between two backups.
     private static let lostUsers = 5000
 
-    /// Takes the noted changes, and gives the schools with a review or a repeat that is due. With none it is one look at three indexes.
+    /// Consumes the recorded changes, and returns the schools whose lists are due for a review or a repeat.
+    ///
+    /// When there are no changes, it costs one look at three indexes.
     static func schools(at now: Date, in database: Database) async throws -> [UUID] {
         let due: SQL = """
             select school_id from list_school where review_at <= \(now) union select school_id from list_delivery where due_at <= \(now)
@@ -32,7 +34,7 @@ enum DueLists {
         return try await database.rows(due, as: UUID.self)
     }
 
-    /// Reviews a school's lists if that is due, and gives what its gates are to get. From the commit on it counts as sent.
+    /// Reviews a school's lists if due, and returns the messages for its gates. They count as sent on commit.
     static func letters(of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> [GatePost.Letter] {
         let isStale = try tx.first(
             "select coalesce(review_at <= \(now), false) from list_school where school_id = \(school) for update", as: Bool.self)
@@ -55,7 +57,7 @@ enum DueLists {
         return letters
     }
 
-    /// Takes the statuses of gates, in their order.
+    /// Records the list versions that gates report, in order, and schedules a sending for gates that are behind.
     static func hear(_ statuses: [(device: Device, list: Int64?)], at now: Date, in tx: borrowing Transaction) throws {
         let schools = Set(statuses.filter(\.device.settings.keepsList).map(\.device.schoolID)).sorted()
         guard !schools.isEmpty else { return }
@@ -80,7 +82,7 @@ enum DueLists {
         if changed.contains(where: { $0.delivery.dueAt != nil }) { ListSenders.wake(after: tx) }
     }
 
-    /// After the database has gone back in time, gates hold versions and user numbers that it has forgotten.
+    /// Has every list sent whole after a restore, when gates hold versions and user numbers that the database lacks.
     static func startAnew(in tx: borrowing Transaction) throws {
         try tx.execute("update list_school set last_user = last_user + \(lostUsers)")
         try tx.execute("update list_delivery set held = null, confirmed_at = null, attempts = 0, requests = 0, due_at = 'epoch'")

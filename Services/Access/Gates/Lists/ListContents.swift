@@ -3,7 +3,7 @@ import Kernel
 
 /// What an allow-list should hold on a day: `Admission`, asked about each card as a reader of one format sees it.
 struct ListContents: Sendable, Equatable {
-    /// By the text that the reader makes of them.
+    /// The cards that open, keyed by their number as the reader writes it.
     private(set) var opening: [String: Card] = [:]
     /// Good cards that the reader cannot tell from another person's, or from one that does not open.
     private(set) var alike: [UUID] = []
@@ -12,7 +12,7 @@ struct ListContents: Sendable, Equatable {
     /// Cards in the list that open only if the bits that their numbers lack are zeros.
     private(set) var doubtful: [UUID] = []
 
-    /// - Parameter cards: all of the school.
+    /// Computes the list for a reader's format from all the cards of a school.
     init(of cards: [Card], as reader: CardFormat, withShortCodes: Bool = false, on day: Day) {
         for group in Dictionary(grouping: cards, by: \.number.low16).values {
             for card in group where Admission.fault(of: card, on: day) == nil {

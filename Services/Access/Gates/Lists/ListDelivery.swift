@@ -6,35 +6,33 @@ import Postgres
 /// A change goes out at once, counted from what was sent last. Until the gate confirms it, everything that it lacks is repeated, counted
 /// from what it holds, at ever longer pauses.
 struct ListDelivery: Sendable, Equatable {
-    /// The version that it has named last.
+    /// The version that the gate last reported.
     var held: Int64?
     var confirmedAt: Date?
     var sent: Int64?
-    /// Sets the pause before the next repeat.
+    /// The count of unconfirmed repeats, which sets the pause before the next one.
     var attempts = 0
-    /// How often it has named an old version since it last held the present one.
+    /// How often the gate has reported an old version since it last held the present one.
     var requests = 0
     var repeatedAt: Date?
-    /// When the next repeat is; nil while it lacks nothing.
+    /// When the next repeat is due; nil while the gate is up to date.
     var dueAt: Date?
 
-    /// It has said nothing to five repeats, for over a minute. It gets no more than the repeats until it speaks.
+    /// Whether the gate has ignored five repeats, for over a minute. It then gets only repeats until it answers.
     var isAway: Bool { attempts >= 5 }
 
-    /// 5 seconds, then twice as long each time, an hour at most.
+    /// The pause before the next repeat: 5 seconds, doubling each time, an hour at most.
     private var pause: TimeInterval { min(3600, TimeInterval(5 << min(attempts, 10))) }
 
-    /// What to send.
+    /// Which changes of the list to send.
     struct Sending: Sendable, Hashable {
-        /// Nil for the whole list.
+        /// The version after which changes are sent; nil for the whole list.
         let since: Int64?
     }
 
-    /// Takes a status.
+    /// Records a gate's status, and schedules a repeat if the gate is behind.
     ///
-    /// - Parameters:
-    ///   - named: the version in it, if it has one.
-    ///   - present: the version of its list.
+    /// `named` is the version in the status, if any; `present` is the current version of the gate's list.
     mutating func hear(_ named: Int64?, present: Int64, at now: Date) {
         if let named, named != held { (held, confirmedAt) = (named, now) }
         if held == present {
@@ -76,7 +74,7 @@ struct ListKeeper: Sendable, Equatable {
     let list: AllowList
     var delivery: ListDelivery
 
-    /// Those of some schools, whose rows the caller holds.
+    /// Returns the list-keeping gates of some schools. The caller has locked those schools' rows of `list_school`.
     static func all(of schools: [UUID], in tx: borrowing Transaction) throws -> [ListKeeper] {
         try tx.records(
             """

@@ -7,7 +7,7 @@ import Postgres
 ///
 /// It compares and does not follow events, so it does not matter what has changed, or how often.
 struct ReviewLists {
-    /// So long a gate may be away and still get only the changes.
+    /// How long old versions are stored: a gate offline for less than this still gets only the changes.
     static let memory: TimeInterval = 7 * 86_400
 
     let school: UUID
@@ -77,9 +77,7 @@ struct ReviewLists {
         return numbers
     }
 
-    /// Writes what differs under a new version.
-    ///
-    /// - Returns: the list's identifier.
+    /// Stores the list's changes, if any, under a new version, and returns the list's ID.
     private func store(_ contents: ListContents, as format: String, users: [UUID: Int], in tx: borrowing Transaction) throws -> UUID {
         let known = try tx.first("select id from allow_list where school_id = \(school) and format = \(format)", as: UUID.self)
         let list = known ?? .v7()
@@ -127,7 +125,7 @@ struct ReviewLists {
         return list
     }
 
-    /// The time in milliseconds, so that after a restore from backup no version comes again with other contents.
+    /// Returns a new list version, based on the time in milliseconds so that no version is reused after a restore.
     private func nextVersion(in tx: borrowing Transaction) throws -> Int64 {
         let clock = Int64(now.timeIntervalSince1970 * 1000)
         return try tx.first(

@@ -4,9 +4,10 @@ import Postgres
 import Service
 import Synchronization
 
-/// Keeps the allow-lists equal to the cards, and sends gates what they lack.
+/// A job that keeps the allow-lists equal to the cards, and sends gates what they lack.
 ///
-/// A commit in this copy that changes a card wakes it. What anybody else writes is noted by triggers, and found by the next round.
+/// A commit in this instance that changes a card wakes it.
+/// Other writes are noted by triggers, and found by the next run.
 struct SendLists: RepeatedWork {
     static let name = "allow-lists"
 
