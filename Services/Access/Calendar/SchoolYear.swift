@@ -17,7 +17,7 @@ struct SchoolYear: Sendable, Equatable {
     /// «2026-2027».
     var text: String { "\(number)-\(number + 1)" }
 
-    /// The day on which a school's pupils will go to their new classes; nil unless a change waits for its day.
+    /// Returns the day on which a school's pupils go to their new classes; nil unless a year change is scheduled.
     static func awaitedChange(at school: UUID, in tx: borrowing Transaction) throws -> Day? {
         try tx.first(
             """

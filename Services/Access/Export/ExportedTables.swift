@@ -23,7 +23,7 @@ struct ExportedTables {
     let school: SchoolRecord
     let visit: Visit
 
-    /// From the first to the last school year of which passages are kept; nil without any.
+    /// Returns the range of school years for which passages are stored; nil without any.
     func yearsOfPassages(in tx: borrowing Transaction) throws -> ClosedRange<Int>? {
         let days = try tx.first("select min(day), max(day) from passage where school_id = \(school.id)", as: Day?.self, Day?.self)
         guard let first = days?.0, let last = days?.1 else { return nil }

@@ -11,20 +11,20 @@ struct GateLog: Sendable {
     struct Line: Encodable, Sendable, Equatable {
         let id: String
         let time: String
-        /// Nil for today.
+        /// The entry's date; nil for today.
         let day: String?
-        /// A person, or the number of a card that is nobody's.
+        /// The person's name, or the number of a card that is nobody's.
         let name: String
-        /// His class, or that he is of the staff.
+        /// The person's class, or «staff».
         let group: String?
-        /// «вход, главный вход».
+        /// The direction and the gate: «вход, главный вход».
         let way: String
         /// Why the card did not open; nil for a passage.
         let refusal: String?
         /// What a guard changed, and why.
         let correction: String?
         let isTakenBack: Bool
-        /// Where a passage is corrected, or where the cards of a refused pupil are; nil for a head, who only reads.
+        /// The URL to correct the passage, or of a refused pupil's cards; nil for a head, who only reads.
         let address: String?
     }
 
@@ -36,19 +36,19 @@ struct GateLog: Sendable {
         let direction: Direction?
         let isTakenBack: Bool
         let correction: String?
-        /// Both of a refusal.
+        /// The refused card's number. Like `reason`, it is nil for a passage.
         let card: String?
         let reason: String?
         let wasLetThrough: Bool
     }
 
     let school: UUID
-    /// Nil for all days, which needs a search.
+    /// The day to show; nil for all days, which needs a search.
     var day: Day?
     var search: GateSearch?
     var device: UUID?
     var isRefusalsOnly = false
-    /// Only what is older than this entry: new passages do not shift the pages.
+    /// The paging cursor: only entries older than this one are read, so new passages do not shift the pages.
     var before: UUID?
 
     func entries(limit: Int, in tx: borrowing Transaction) throws -> [Entry] {
@@ -133,7 +133,7 @@ struct GateLog: Sendable {
 }
 
 extension Visit {
-    /// What stands beside a name at the gate: the class, or that he is of the staff, or has left or never was of the school.
+    /// Returns the label beside a name at the gate: the class, «staff», or «not of this school».
     func group(of person: Reader) -> String? {
         person.hasLeft ? tr("not of this school") : person.isPupil ? person.className?.description : tr("staff")
     }

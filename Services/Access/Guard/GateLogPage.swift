@@ -15,7 +15,7 @@ struct GateLogPage: Page {
     let day: Field
     let gate: Field
     let isRefusalsOnly: Bool
-    /// The days that are shown.
+    /// The day that is shown, or «All days».
     let period: String
     let lines: [GateLog.Line]
     let pager: Pager?

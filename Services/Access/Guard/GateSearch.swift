@@ -4,11 +4,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom the guard means by what he has typed: a class, the beginnings of a name with or without a class, or a card in any state.
+/// The people who match the guard's search: a class, name prefixes with or without a class, or a card in any state.
 struct GateSearch: Sendable {
-    /// Pupils by class and surname, then the staff, then those who are not of the school.
+    /// The matches: pupils by class and surname, then the staff, then people who are not of the school.
     let people: [Reader]
-    /// The numbers that the text may be, for cards that are nobody's.
+    /// The card numbers that the text may stand for, used to find refusals of unassigned cards.
     let numbers: [CardNumber]
     /// The text as it is on the Russian keys, then as it was typed: «7,» is 7 «Б» before it is the whole grade.
     private let spellings: [String]
@@ -33,7 +33,7 @@ struct GateSearch: Sendable {
         people = ids.compactMap { found[$0] }
     }
 
-    /// Whether a name that is on no roster, a visitor's, is meant.
+    /// Whether the search matches a name that is on no roster, such as a visitor's.
     func fits(_ name: String) -> Bool { spellings.contains { Self.name(name, fits: $0.foldedWords) } }
 
     private static func candidates(
@@ -50,7 +50,9 @@ struct GateSearch: Sendable {
         return own + others.sorted { $0.name.full < $1.name.full }.map { Candidate(id: $0.id, name: $0.name) }
     }
 
-    /// The pupils of a class, or those of a name. Patronymics count last: «артемов» is Артёмов, and not every Артёмович.
+    /// Returns the pupils of the class that the text names, or else the people whose names match it.
+    ///
+    /// Patronymics count last: «артемов» is Артёмов, and not every Артёмович.
     private static func named(_ text: String, among all: [Candidate]) -> [UUID] {
         let classmates = ClassName(text).map { name in all.filter { $0.className == name } } ?? []
         guard classmates.isEmpty else { return classmates.map(\.id) }
@@ -66,7 +68,7 @@ struct GateSearch: Sendable {
         return listed.isEmpty ? fitting(\.full) : listed
     }
 
-    /// Whether each word begins a part of the name, or is one of his class.
+    /// Whether each word is a prefix of a part of the name, or one of the words in `ofClass`.
     private static func name(_ name: String, fits words: [String], besides ofClass: [String] = []) -> Bool {
         let parts = name.foldedWords
         return !words.isEmpty && words.allSatisfy { word in ofClass.contains(word) || parts.contains { $0.hasPrefix(word) } }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What follows by itself on the guard's page, as the partial `guard/desk`: who is inside, the last passages, and whom he looks for.
+/// The live part of the guard's page (partial `guard/desk`): who is inside, the last passages, and search results.
 struct GuardDesk: Encodable, Sendable {
     /// Somebody whom the search found, inside or not.
     struct Found: Encodable, Sendable, Equatable {
@@ -13,7 +13,7 @@ struct GuardDesk: Encodable, Sendable {
         let group: String?
         let isInside: Bool
         let state: String
-        /// Of his passages; nil for a visitor.
+        /// The URL of the person's passages; nil for a visitor.
         let address: String?
     }
 
@@ -22,13 +22,13 @@ struct GuardDesk: Encodable, Sendable {
     /// The roll call that is running, in a sentence.
     let rollCall: String?
     let rollCallAddress: String
-    /// The last refusal, for a few minutes: in the morning its line is gone in seconds.
+    /// The last refusal, shown apart for a few minutes because in the morning its line scrolls away in seconds.
     let refused: GateLog.Line?
     let lines: [GateLog.Line]
     let log: String
-    /// Those inside stand first.
+    /// The search results, people who are inside first.
     let found: [Found]
-    /// That nobody was found, or more than are shown.
+    /// The note that nobody was found, or that more were found than are shown.
     let searchNote: String?
 
     static let who = Input.lookup("who", .tr("Name, class or card")).assisted(type: "search")

@@ -4,7 +4,7 @@ import Postgres
 import Service
 import Web
 
-/// What the guard and the heads watch: who is inside with the live passages, the log, and the roll call.
+/// The routes for the guard and the heads: who is inside with the live passages, the log, and the roll call.
 struct GuardRoutes {
     let parts: Parts
 
@@ -26,7 +26,7 @@ struct GuardRoutes {
         RollCallRoutes(database: database).add(to: &book)
     }
 
-    /// An entry of the menu, which names no school, leads to the page of the reader's.
+    /// Adds a route for a menu entry, which names no school, that redirects to the page of the viewer's school.
     private func lead(_ path: String, _ permission: Permission, in book: inout RouteBook, to page: @escaping @Sendable (UUID) -> String) {
         let database = parts.database
         book.get(path, permission, about: .anySchool) { visit in

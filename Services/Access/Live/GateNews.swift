@@ -4,16 +4,16 @@ import Web
 
 /// Wakes the guard's live pages of the schools where something happened, and of no others. Other live pages wake at any news.
 enum GateNews {
-    /// Wakes the live pages.
+    /// The notification channel that wakes the live pages.
     static let passagesHeard = CommittedChanges(channel: "access_passages")
 
-    /// Called after the commit.
+    /// Wakes the live pages for a school. Call it after the commit.
     static func tell(_ school: UUID, _ database: Database) async {
         passagesHeard.note([school])
         await passagesHeard.tell(database)
     }
 
-    /// Notes the schools of a batch once it has committed; the hearing tells them after it.
+    /// Notes a batch's schools when it commits; the consumer then wakes their pages.
     static func note(_ schools: [UUID], in tx: borrowing Transaction) {
         tx.afterCommit { passagesHeard.note(schools) }
     }

@@ -1,13 +1,13 @@
 import Web
 
-/// A page's search field, sent behind the question mark.
+/// A page's search field, sent in the URL's query.
 struct Search {
     static let maximumLength = 300
 
     private let input: Input<String>
     private let visit: Visit
     private var errors = FieldErrors()
-    /// What is looked for; empty when nothing is, and nil when it is refused.
+    /// The search text; empty without a search, and nil when it is invalid.
     let text: String?
 
     init(_ input: Input<String>, for visit: Visit) {
@@ -25,7 +25,7 @@ struct Search {
 }
 
 extension Input<String> {
-    /// A line by which a person or a book is found: no name and no title is longer.
+    /// A text input for finding a person or a book, long enough for any name or title.
     static func lookup(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
         line(name, label, maximumLength: Search.maximumLength, hint: hint)
     }

@@ -13,7 +13,7 @@ struct CorrectPassage: Sendable {
 
     enum Outcome: String, Sendable, CaseIterable {
         case corrected, takenBack
-        /// It is so already.
+        /// The passage was already as requested.
         case unchanged
     }
 
@@ -63,7 +63,7 @@ struct CorrectPassage: Sendable {
         return found
     }
 
-    /// From the first to the last touch of a passage.
+    /// Returns the time from the first to the last card swipe of a passage.
     private func touched(_ passage: Passage, in tx: borrowing Transaction) throws -> ClosedRange<Date> {
         if let earlier = try PassageCorrection.of(passage: passage.id, in: tx).last { return earlier.touched }
         let time = passage.occurredAt

@@ -2,9 +2,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Takes the numbers of somebody's cards out of what devices have said.
+/// Erases a person's card numbers from the stored readings, refusals and raw messages of devices.
 enum ForgetReadings {
-    /// While his cards and his readings are still known to be his.
+    /// Erases the person's card numbers. Call it while the cards and readings are still linked to the person.
     static func of(_ person: UUID, in tx: borrowing Transaction) throws {
         let cards = try Card.all(of: person, in: tx)
         // A card that had ended, or was held to another school's gate, was read as nobody's.

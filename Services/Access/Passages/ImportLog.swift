@@ -5,10 +5,10 @@ import Messaging
 import Postgres
 import Tables
 
-/// What a terminal has stored becomes passages, by the same rules as live readings. Importing it again changes nothing.
+/// Imports a terminal's stored log as passages, by the same rules as live readings. A repeat changes nothing.
 struct ImportLog: Sendable {
     let log: TerminalLog
-    /// As it is registered.
+    /// The device's registered name.
     let device: String
     /// The roster's number of each user of the terminal.
     let numbers: [String: String]
@@ -25,7 +25,7 @@ struct ImportLog: Sendable {
         self.moveDays = moveDays
     }
 
-    /// What of a list of users is not used: this import knows people by their numbers only.
+    /// Returns the import report of a user list's unused cells and rows: people are matched by their numbers only.
     static func account(of users: NamedRows) -> CellAccount {
         var account = users.account
         account.add(CardList.namesBesideNumbers(in: users))
@@ -41,9 +41,9 @@ struct ImportLog: Sendable {
     struct Done: Sendable {
         var result = RecordReadings.Result()
         var inPeriod = 0
-        /// Users whom nobody knows.
+        /// The terminal's user numbers that match no person.
         var strangers: Set<String> = []
-        /// The lines whose time is still to come.
+        /// The numbers of the lines whose time is in the future.
         var ahead: [Int] = []
     }
 

@@ -4,7 +4,7 @@ import Postgres
 
 /// A reading of a device in service, with the time at which it really happened and whose card it was then.
 struct JudgedReading {
-    /// As `reading.outcome` keeps it.
+    /// The result of a reading, as stored in `reading.outcome`.
     enum Outcome: String {
         /// Somebody known went through. `SettlePassages` calls it a double touch if it repeats another.
         case passage
@@ -13,17 +13,17 @@ struct JudgedReading {
         case refused, abandoned
     }
 
-    /// Among the arrivals of its batch.
+    /// The reading's position in its batch.
     let index: Int
     let reading: Reading
     let device: Device
     let receivedAt: Date
     let clock: DeviceClock.Verdict
     let day: Day
-    /// When the card is judged. For a live reading our own clock says best whether it was blocked a second ago.
+    /// The moment as of which the card is judged; for a live reading our own clock, which best places a recent block.
     private let judgedAt: Date
     private var number: CardNumber?
-    /// Nil for a card that is nobody's at this school.
+    /// The card's holder; nil for a card that is nobody's at this school.
     private(set) var person: UUID?
     /// Why the card does not open; nil when it does.
     private var reason: RefusalReason?
@@ -50,7 +50,7 @@ struct JudgedReading {
 
     var occurredAt: Date { clock.occurredAt }
 
-    /// The direction that the device stands for wins over the one that it names.
+    /// The direction of passage: a one-way device's own direction overrides the one that it sends.
     var direction: Direction? { device.direction ?? reading.direction }
 
     var outcome: Outcome {
@@ -84,7 +84,7 @@ struct JudgedReading {
         return clock.aheadSeconds == nil ? nil : .wrongClock
     }
 
-    /// Finds whose each was, with one statement for all cards.
+    /// Sets each reading's person and reason for refusal, with one statement for all cards.
     static func findHolders(_ all: inout [JudgedReading], in tx: borrowing Transaction) throws {
         try findUsers(&all, in: tx)
         var (asked, questions): ([Int], [PastCards.Question]) = ([], [])
@@ -104,7 +104,7 @@ struct JudgedReading {
         }
     }
 
-    /// A user number is the one that our list gave a card, if the device keeps our list; otherwise the terminal's own.
+    /// Resolves user numbers to cards of the allow-list, if the device keeps one, or else to the terminal's own users.
     private static func findUsers(_ all: inout [JudgedReading], in tx: borrowing Transaction) throws {
         let numbered = all.indices.filter { all[$0].reading.user != nil }
         for (school, indices) in Dictionary(

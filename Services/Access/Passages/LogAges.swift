@@ -1,15 +1,16 @@
 import Kernel
 
-/// Which records of a device's log are too old to be put at their arrival, though a reset clock has hidden their time.
+/// Finds the records of a device's log that have no real date, after a clock reset, and are too old to count as now.
 ///
-/// A log is in the order of what happened. Taking an old record for today's shows an absent child at school, so in doubt it is old.
+/// A log is in the order of what happened.
+/// Taking an old record for today's shows an absent child at school, so in doubt it is old.
 struct LogAges: Sendable, Equatable {
-    /// The places of the records without a real date that are old.
+    /// The indices of the undated records that are judged old.
     private(set) var oldWithoutTime: Set<Int> = []
     /// Whether the last record is old, by its date or by its neighbours.
     private(set) var endsOld: Bool
 
-    /// Further back than so many days, a date comes from a clock that has started anew.
+    /// The age in days beyond which a date is taken to come from a reset clock.
     private static let oldestRealDate = 10 * 365
 
     /// - Parameters:
@@ -37,7 +38,8 @@ struct LogAges: Sendable, Equatable {
         }
     }
 
-    /// In days; nil for a date that cannot be real. A clock that is some hours ahead shows tomorrow for today.
+    /// Returns a record's age in days; nil for a date that cannot be real.
+    /// Tomorrow, from a fast clock, counts as today.
     static func age(of day: Day?, today: Day, oldest: Int = oldestRealDate) -> Int? {
         guard let age = day?.days(until: today), (-1...oldest).contains(age) else { return nil }
         return max(0, age)

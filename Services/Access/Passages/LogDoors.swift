@@ -6,14 +6,14 @@ import Postgres
 import Tables
 import Web
 
-/// Where the operator brings what terminals have stored, and who their users are.
+/// The import endpoints for terminals' stored logs and for their users.
 extension ListDoor {
     private static let devices = [Home("devices", "Devices", "/access/schools/{school}/devices")]
     private static let terminal = About("Which terminal", nothing: "No terminal is registered yet: register it first.") { school, tx in
         try Device.all(of: school, in: tx).filter { !$0.isEnded }.map { Choice($0.name, "\($0.place) (\($0.ownName))") }
     }
 
-    /// The device that was chosen; it may have been taken out of service since.
+    /// Returns the device chosen for an import; throws `notFound` if it was retired since, or is another school's.
     private static func device(_ bringing: Bringing, in transaction: borrowing Transaction) throws -> Device {
         guard let device = try Device.named([bringing.about], in: transaction)[bringing.about], device.schoolID == bringing.school,
             !device.isEnded

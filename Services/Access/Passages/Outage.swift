@@ -3,13 +3,13 @@ import Logging
 import Postgres
 import Service
 
-/// A time during which no copy of Access took readings, so that they waited at the broker.
+/// A time during which no instance of Access consumed readings, so that they waited at the broker.
 ///
-/// The broker does not say when a message came. Without this, a reading that waited would be taken for one of a wrong clock.
+/// The broker does not say when a message came. Without this, a reading that waited would be blamed on a wrong clock.
 struct Outage: Equatable {
     /// Signs of life that are further apart than this had an outage between them.
     private static let longestGap: TimeInterval = 90
-    /// For so long after its end, a reading may be one that waited.
+    /// How long after an outage a reading may still be one that waited.
     private static let catchingUp: TimeInterval = 900
 
     let began: Date
@@ -24,7 +24,8 @@ struct Outage: Equatable {
         ).map(Outage.init)
     }
 
-    /// An outage that begins while the last one's readings are still coming continues it.
+    /// Records that Access is running.
+    /// An outage that begins while the last one's readings still arrive extends that one.
     static func noteRunning(at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
@@ -47,7 +48,7 @@ struct Outage: Equatable {
     }
 }
 
-/// The sign of life by which an outage is known afterwards.
+/// A job that records Access's heartbeat, by which an outage is detected afterwards.
 struct NoteUptime: RepeatedWork {
     static let name = "uptime"
 

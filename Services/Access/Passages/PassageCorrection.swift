@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a guard has said of a passage. Of several about one passage the last counts.
+/// A guard's correction of a passage. Of several for one passage the last counts.
 struct PassageCorrection: Sendable, Equatable {
     let passageID: UUID
     let wasDirection: Direction?
@@ -21,12 +21,12 @@ struct PassageCorrection: Sendable, Equatable {
         from passage_correction
         """
 
-    /// Oldest first.
+    /// Returns a passage's corrections, oldest first.
     static func of(passage: UUID, in tx: borrowing Transaction) throws -> [PassageCorrection] {
         try tx.records("\(columns) where passage_id = \(passage) order by number", as: PassageCorrection.self)
     }
 
-    /// The last of each passage, by passage.
+    /// Returns the last correction of each passage within the windows, by passage ID.
     ///
     /// - Parameter windows: a relation `w` with `person`, `from_on` and `until_on`.
     static func last(within windows: SQL, in tx: borrowing Transaction) throws -> [UUID: PassageCorrection] {

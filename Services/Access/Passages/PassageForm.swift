@@ -16,7 +16,7 @@ struct PassageForm {
             "reason", .tr("Why it is corrected"), maximumLength: 200,
             hint: .tr("It is kept with your name. The family sees that the guard has corrected it.")
         ).ifEmpty(.tr("Write why."))
-        /// With it, direction and time are not read.
+        /// Cancels the passage; direction and time are then not read.
         let takeBack = Input.tick("take-back")
     }
 

@@ -4,15 +4,16 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The cards that some numbers may be, as they were at any moment: a reading may have waited in its device for weeks, while its card was
-/// blocked or went to somebody else.
+/// The history of the cards that may match some numbers, for judging readings as of their own time.
+///
+/// A reading may have waited in its device for weeks, while its card was blocked or went to somebody else.
 struct PastCards {
     private struct Known {
         let card: Card
         let givenAt: Date
-        /// Oldest first.
+        /// The card's earlier statuses, oldest first.
         let former: [(status: CardStatus, until: Date)]
-        /// Where its owner learns or works now.
+        /// The schools where the card's owner studies or works now.
         let schools: [UUID]
 
         func card(at time: Date) -> Card {
@@ -35,7 +36,9 @@ struct PastCards {
 
     private let byLowBits: [Int: [Known]]
 
-    /// What `Admission` would have said of each, with one statement; three more if a card is of somebody who is not at the school now.
+    /// Returns the `Admission` of each number as of its own time.
+    ///
+    /// It takes one statement, and three more if a card's owner is not at the school now.
     static func admissions(of questions: [Question], in tx: borrowing Transaction) throws -> [Admission] {
         guard !questions.isEmpty else { return [] }
         let past = try PastCards(lowBits: Set(questions.map(\.number.low16)), in: tx)
@@ -75,7 +78,7 @@ struct PastCards {
         byLowBits = Dictionary(grouping: rows, by: \.card.number.low16)
     }
 
-    /// The cards that a number may have been then, but for ended ones.
+    /// Returns the cards that matched a number at a given time, except those ended by then.
     private func cards(of number: CardNumber, at time: Date) -> [(card: Card, schools: [UUID])] {
         let alike = (byLowBits[number.low16] ?? []).filter { $0.card.number.matches(number) }
         // A school enters its cards after they are in use: what a number did before it was entered is its first owner's.
@@ -90,7 +93,7 @@ struct PastCards {
         return found.isEmpty ? open(givenBy: time + DeviceClock.tolerance) : found
     }
 
-    /// Who counts at a school although he neither learns nor works there now.
+    /// Decides which people count at a school although they neither study nor work there now.
     private struct Others {
         private var stays: [UUID: [ClassStay]] = [:]
         private var belonging: [UUID: Set<UUID>] = [:]
@@ -103,8 +106,11 @@ struct PastCards {
             records = try Directory.people(Array(people), in: tx)
         }
 
-        /// A pupil of that day counts. Of those whom a gate has let through, so does a member of one of the school's clubs, and somebody
-        /// whom no other school claims: his place may not have arrived yet, and he is in the building.
+        /// Whether a person who is not at the school now counts there for this reading.
+        ///
+        /// A pupil of that day counts. If the gate let the person through, so does a member of one of the school's
+        /// clubs, and somebody whom no other school claims: their enrolment may not have arrived yet, and they are in
+        /// the building.
         func includes(_ person: UUID, _ schools: [UUID], _ question: Question) -> Bool {
             let school = question.schoolID
             if stays[person]?.contains(where: { $0.schoolID == school && $0.includes(question.day) }) == true { return true }

@@ -6,12 +6,12 @@ struct ReadingReport: Sendable {
     /// A message of which nothing was understood.
     struct Unreadable: Hashable, Sendable {
         let device: String
-        /// In our words alone: what a device sent may hold the number of a card.
+        /// Why it is unreadable, never quoting the message, which may hold a card's number.
         let reason: String
     }
 
     private let logger: Logger
-    /// Kept, because a report is made on the database's thread, where the factory of the task is not known.
+    /// The metrics factory, captured here because reports are made on the database's thread, outside the task.
     private let metrics = MetricsSystem.factory
 
     init(logger: Logger) {

@@ -7,9 +7,9 @@ struct Refusal: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
     let deviceID: UUID
-    /// Nil for a card that is nobody's at this school: the guard reads no name of another school.
+    /// The card's holder; nil for a card that is nobody's at this school, so the guard sees no other school's names.
     let personID: UUID?
-    /// As the device sent it.
+    /// The card's number as the device sent it.
     let card: String
     /// The code of a `RefusalReason`.
     let reason: String
@@ -19,16 +19,18 @@ struct Refusal: Sendable, Equatable {
     /// The gate opened all the same: by its own decision, or because it was the way out.
     var wasLetThrough = false
 
-    /// The same for a question and for the reading that names it. Devices count questions anew after a restart, hence day and card.
+    /// Returns the refusal ID shared by an online question and the reading that names it.
+    ///
+    /// It includes day and card because devices number their questions anew after a restart.
     static func id(ofQuestion question: String, card: CardNumber?, at device: UUID, on day: Day) -> UUID {
         .derived(from: device, "question \(day) \(card?.low16 ?? -1) \(question)")
     }
 
-    /// Keeps the refusal of an online question; a repeat changes nothing. Tell `GateNews` after the commit.
+    /// Stores the refusal of an online question; a repeat changes nothing. Call `GateNews.tell` after the commit.
     ///
     /// - Parameters:
-    ///   - card: as the device sent it.
-    ///   - number: the same, if it can be read.
+    ///   - card: the card's number as the device sent it.
+    ///   - number: that number parsed, if it can be read.
     ///   - wasLetThrough: the answer was yes all the same, because it was the way out.
     static func record(
         question: String, at device: Device, card: String, number: CardNumber?, person: UUID?, reason: String, direction: Direction?,
@@ -43,7 +45,7 @@ struct Refusal: Sendable, Equatable {
             """)
     }
 
-    /// Keeps what readings tell. One that follows a refused question adds no row, also where the device cannot name the question.
+    /// Stores the refusals from readings. One that follows a refused question adds no row, even if it does not name it.
     static func record(_ refusals: [Refusal], in tx: borrowing Transaction) throws {
         var seen: Set<UUID> = []
         let all = refusals.sorted { $0.wasLetThrough && !$1.wasLetThrough }.filter { seen.insert($0.id).inserted }

@@ -5,17 +5,18 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Makes the stored passages and the presence of some people what `WayThrough` says of all their touches, and publishes the difference.
+/// Recomputes people's passages and presence from their card swipes by `WayThrough`, and publishes the difference.
 ///
-/// It reads the minutes around what is new, and goes on only where a double touch or a worked-out direction leads further.
+/// It reads the minutes around what is new,
+/// and goes on only where a double swipe or an inferred direction leads further.
 struct SettlePassages {
-    /// For a log that is brought in: the school's today. Passages of the days before it are history, and news to nobody.
+    /// For an imported log: the school's today. Earlier passages are published as history, which notifies nobody.
     var today: Day?
-    /// Those that the caller knows; others are looked up.
+    /// The schools' time zones that the caller knows; others are looked up.
     var zones: [UUID: SchoolZone] = [:]
     private var spans: [UUID: ClosedRange<Date>] = [:]
 
-    /// No stay without a touch is longer, so no passage decides the direction of a later one beyond it.
+    /// The longest stay without a swipe; a passage does not decide the direction of one that is later than this.
     private static let longestStay: TimeInterval = 25 * 3600
 
     init(today: Day? = nil, zones: [UUID: SchoolZone] = [:]) {
@@ -23,7 +24,7 @@ struct SettlePassages {
         self.zones = zones
     }
 
-    /// Says that something about a person is new at a moment.
+    /// Marks a person's passages around a moment for recomputing.
     mutating func add(_ person: UUID, at time: Date) {
         // The database rounds a time.
         let (from, until) = (time - 1, time + 1)
@@ -65,7 +66,9 @@ struct SettlePassages {
         return (span.lowerBound - more)...(span.upperBound + more)
     }
 
-    /// - Returns: what must be settled next, if a later passage may have another direction now.
+    /// Recomputes one person's stretch into `writes`.
+    ///
+    /// - Returns: the time span to recompute next, if a later passage may have another direction now.
     private func settle(_ person: UUID, _ stretch: Stretch, _ way: WayThrough, _ known: Presence?, into writes: inout Writes)
         -> ClosedRange<Date>?
     {

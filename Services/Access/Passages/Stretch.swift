@@ -2,21 +2,21 @@ import Foundation
 import Kernel
 import Postgres
 
-/// All that decides one person's passages within some time: touches, stored passages, and what guards have said of them.
+/// The data that decides one person's passages in a time span: card swipes, stored passages and guards' corrections.
 struct Stretch {
     let span: ClosedRange<Date>
-    /// Those of the span and of a minute on either side.
+    /// The card swipes within the span and a minute on either side.
     private(set) var touches: [Touch] = []
-    /// What `reading` says each touch has led to.
+    /// The stored `reading.outcome` of each swipe, by its ID.
     private(set) var outcomes: [UUID: String] = [:]
-    /// By device.
+    /// The places of the devices, by device ID.
     private(set) var places: [UUID: String] = [:]
     /// The stored passages that have one of these touches' identifiers, ended ones too.
     private(set) var passages: [UUID: Passage] = [:]
-    /// The nearest passages outside it.
+    /// The nearest passage before the stretch; `after` is the nearest after it.
     private(set) var before: Passage?
     private(set) var after: Passage?
-    /// Whether a double touch may reach across its border; then a wider one must be read.
+    /// Whether a double swipe may cross the span's border, so that a wider stretch must be read.
     private(set) var isOpen = false
 
     /// The span with the time in which a touch outside may repeat one inside.
@@ -67,7 +67,7 @@ struct Stretch {
         }
     }
 
-    /// Those within each window, the last before it, the first after it, and the ended ones of its days.
+    /// Returns the passages within each window, the last before it, the first after it, and the ended ones of its days.
     private static func passages(around windows: SQL, in tx: borrowing Transaction) throws -> [Passage] {
         let his: SQL = "select \(Passage.columns), false as is_ended from passage where person_id = w.person"
         return try Passage.found(

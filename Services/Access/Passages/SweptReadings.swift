@@ -30,9 +30,10 @@ enum SweptReadings {
             """, as: Int.self) ?? 0
     }
 
-    /// Takes those of the readings just inserted out again that were swept before.
+    /// Deletes the just-inserted readings whose fingerprints show that they were received and swept before.
     ///
-    /// It must be a statement of its own after the insert: an insert that waited for a sweep does not see what the sweep committed.
+    /// It must be a statement of its own after the insert:
+    /// an insert that waited for a sweep does not see what the sweep committed.
     ///
     /// - Returns: device and key of each repeat.
     static func removeRepeats(among inserted: [ReadingKey], in transaction: borrowing Transaction) throws -> [ReadingKey] {

@@ -3,8 +3,10 @@ import Kernel
 import Postgres
 
 extension TerminalLog {
-    /// Those of its users that the device's allow-list has numbered. Only a ZKTeco terminal has them apart from its own: at any
-    /// other, its user 901 would be taken for the child who is 901 in the list.
+    /// Returns the log's users that were numbered by the device's allow-list.
+    ///
+    /// Only a ZKTeco terminal keeps them apart from its own:
+    /// at any other, its user 901 would be taken for the child who is 901 in the list.
     func listUsers(at device: Device, in tx: borrowing Transaction) throws -> Set<String> {
         guard device.settings.make == .zkTeco else { return [] }
         let numbered = Set(marks.map(\.user)).compactMap { user in device.listUser(user).map { (user: user, number: $0) } }
@@ -12,10 +14,10 @@ extension TerminalLog {
         return Set(numbered.filter { cards[$0.number] != nil }.map(\.user))
     }
 
-    /// The marks as readings of a device, and what becomes of none of them.
+    /// Converts the log's marks to readings, setting apart those of unknown users and those dated in the future.
     ///
     /// - Parameters:
-    ///   - people: by the numbers of the terminal's own users.
+    ///   - people: returns the person for a number of the terminal's own users.
     ///   - listed: users that stand for a card, which is judged as it was at the time of the mark.
     ///   - moveDays: days to add to every date.
     func readings(

@@ -1,9 +1,9 @@
 import Foundation
 import Postgres
 
-/// Whom a terminal means by its own numbers.
+/// The mapping from a terminal's own user numbers to people.
 enum TerminalUser {
-    /// A number as it is kept: terminals write zeros in front of it in one place and leave them out in another.
+    /// Returns a user number as stored, without the leading zeros that terminals write only sometimes.
     static func key(_ number: String) -> String {
         let bare = number.drop { $0 == "0" }
         return bare.isEmpty ? number : String(bare)
@@ -16,7 +16,7 @@ enum TerminalUser {
             uniquingKeysWith: { first, _ in first })
     }
 
-    /// Whom devices mean by some of their numbers, each given as the key of a `ReadingKey`.
+    /// Returns the people for pairs of device and user number, the number being the `key` of a `ReadingKey`.
     static func people(_ users: [ReadingKey], in transaction: borrowing Transaction) throws -> [ReadingKey: UUID] {
         guard !users.isEmpty else { return [:] }
         let rows = try transaction.rows(
@@ -28,7 +28,7 @@ enum TerminalUser {
         return Dictionary(rows.map { (ReadingKey(device: $0, key: $1), $2) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// - Returns: how many of them are new or somebody else's now.
+    /// Stores a device's user numbers, and returns how many are new or now another person's.
     static func put(_ people: [String: UUID], of device: UUID, in transaction: borrowing Transaction) throws -> Int {
         let people = people.sorted { $0.key < $1.key }
         return try transaction.execute(

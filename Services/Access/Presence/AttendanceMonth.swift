@@ -11,15 +11,15 @@ struct AttendanceMonth: Encodable, Sendable, Equatable {
         let name: String
     }
 
-    /// A place before the first or after the last day has no number.
+    /// A day of the calendar grid; padding before the first or after the last day has no number.
     struct Cell: Encodable, Sendable, Equatable {
         var number: String?
         var minutes = 0
-        /// `6:05`, with `?` where a touch is missing; a dash on a school day without a passage.
+        /// The time at school: `6:05`, with `?` where a swipe is missing; a dash on a school day without a passage.
         var sign: String?
-        /// The same in words.
+        /// The cell's content in words.
         var said: String?
-        /// Of its week, where it has passages.
+        /// The URL of the day's week; nil for a day without passages.
         var address: String?
         var isOff = false
         var isToday = false
@@ -30,13 +30,13 @@ struct AttendanceMonth: Encodable, Sendable, Equatable {
         let cells: [Cell]
     }
 
-    /// Of the page's part.
+    /// The HTML ID of this part of the page.
     let id: String
-    /// «Декабрь: 15 дней, 82 ч 10 мин».
+    /// The month's total: «Декабрь: 15 дней, 82 ч 10 мин».
     let summary: String
     let daysPresent: Int
     let minutes: Int
-    /// On how many days a touch is missing.
+    /// A sentence on how many days lack an entry or exit; nil if none do.
     let incomplete: String?
     let isOpen: Bool
     let months: Pager
@@ -45,7 +45,7 @@ struct AttendanceMonth: Encodable, Sendable, Equatable {
 }
 
 extension AttendanceMonth {
-    /// `?month=2026-11`, as its first day.
+    /// The query parameter `?month=2026-11`, parsed to the month's first day.
     static let asked = Input.line("month", maximumLength: 7).converted(.tr("Choose one."), read: { Day($0 + "-01") }, written: { text($0) })
 
     static func text(_ day: Day) -> String { String(day.iso.prefix(7)) }
@@ -77,7 +77,7 @@ extension AttendanceMonth {
         }
     }
 
-    /// - Parameter address: of the page with a week, a month and a fragment.
+    /// - Parameter address: builds the page's URL for a week, a month and a fragment.
     init(
         _ days: ClosedRange<Day>, of child: ChildRecord, _ times: [Day: TimeAtSchool], lessonDays: Set<Day>, isOpen: Bool,
         for visit: Visit,
@@ -134,14 +134,14 @@ extension AttendanceMonth {
 }
 
 extension Visit {
-    /// «6 ч 5 мин»; empty for no time at all.
+    /// Formats minutes as «6 ч 5 мин»; empty for zero.
     func duration(_ minutes: Int, isAtLeast: Bool = false) -> String {
         guard minutes > 0 else { return "" }
         let text = tr("%@ h %@ min", minutes / 60, minutes % 60)
         return isAtLeast ? tr("at least %@", text) : text
     }
 
-    /// Why a day's time is not whole.
+    /// Returns why a day's time is incomplete: a missing entry or exit, or a stay still going on; else nil.
     func note(on time: TimeAtSchool) -> String? {
         if time.lacksEntry, time.lacksExit { return tr("an entry and an exit are missing") }
         if time.lacksEntry { return tr("an entry is missing") }
@@ -151,6 +151,6 @@ extension Visit {
 }
 
 extension Visit {
-    /// From Monday to Sunday.
+    /// The short names of the weekdays, from Monday to Sunday.
     var shortWeekdays: [String] { tr("Mo Tu We Th Fr Sa Su").components(separatedBy: " ") }
 }

@@ -10,7 +10,7 @@ struct ByHandForm {
     struct Fields: Inputs {
         let person = Input.identifier("person")
         let way = Input.choice("way", of: [Direction.entered, .left])
-        /// Now when it is empty.
+        /// The time of the passage; now if left empty.
         let at = Input.time("at", .tr("At what time"), hint: .tr("Only when you write it down later."))
             .checked(.tr("Write a time that has passed today.")) { time, visit in visit.zone.date(visit.today, time) <= visit.now }
             .optional

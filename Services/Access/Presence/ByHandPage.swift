@@ -14,10 +14,10 @@ struct ByHandPage: Page {
     struct Somebody: Encodable, Sendable, Equatable {
         let id: String
         let name: String
-        /// «в школе с 8:09».
+        /// Since when the person is inside, «в школе с 8:09»; nil if outside.
         let state: String?
         let ways: [Way]
-        /// Where a pupil gets a temporary card; nil for the staff.
+        /// The URL where a pupil gets a temporary card; nil for staff.
         let cards: String?
     }
 
@@ -26,11 +26,11 @@ struct ByHandPage: Page {
     let section = "by-hand"
     let school: String
     let inside: String
-    /// What has just been written down.
+    /// The confirmation of the passage just recorded.
     let done: String?
     let who: Field
     let time: Field
-    /// When it was, for whoever writes it down later: `08:10`.
+    /// The time of a passage that is recorded afterwards: `08:10`.
     let at: String?
     let found: [Somebody]
     let hasFound: Bool

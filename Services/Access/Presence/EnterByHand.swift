@@ -5,18 +5,18 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Whoever has no card with him is let in or out by the guard: the same passage as through a gate, and marked as written down by hand.
+/// Records a passage that the guard allows without a card; it counts like one through a gate, marked as manual.
 struct EnterByHand: Sendable {
     enum Outcome: String, Sendable, CaseIterable {
         case entered, left
-        /// Pressed twice, or he has just held his card to the gate as well.
+        /// The passage is already recorded: the button was pressed twice, or a card was just swiped as well.
         case known
     }
 
     let person: UUID
     let school: UUID
     let direction: Direction
-    /// What families read beside the time.
+    /// The place that families see beside the passage's time.
     let place: String
 
     /// - Parameters:

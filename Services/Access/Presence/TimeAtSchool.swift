@@ -3,7 +3,7 @@ import Kernel
 
 /// How long somebody was at school on one day, as far as the gates can tell: time counts only between an entry and the exit after it.
 struct TimeAtSchool: Sendable, Equatable {
-    /// Between the times as a page shows them, without seconds, so that a reader's own count agrees.
+    /// The minutes at school, counted between times without seconds so that the sum agrees with the times on a page.
     private(set) var minutes = 0
     /// The exit that ended this day's last stay on the day after.
     private(set) var leftAfterMidnight: Date?
@@ -11,7 +11,7 @@ struct TimeAtSchool: Sendable, Equatable {
     private(set) var lacksEntry = false
     /// An entry has no exit after it, and never will.
     private(set) var lacksExit = false
-    /// He is inside now; that stay is not counted yet.
+    /// Whether the person is inside now; that stay is not counted yet.
     private(set) var isRunning = false
 
     /// The same direction again within this time is a second door on one way.
@@ -19,7 +19,7 @@ struct TimeAtSchool: Sendable, Equatable {
 
     var isIncomplete: Bool { lacksEntry || lacksExit }
 
-    /// The days of one person that have a passage. A stay over midnight counts for the day on which it began.
+    /// Returns one person's time at school for each day with a passage. A stay over midnight counts for its first day.
     ///
     /// - Parameter passages: oldest first.
     static func byDay(_ passages: [Passage], _ way: WayThrough, at now: Date) -> [Day: TimeAtSchool] {

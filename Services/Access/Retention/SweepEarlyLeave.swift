@@ -11,7 +11,7 @@ struct SweepEarlyLeave: RepeatedWork {
 
     static let term = RetentionTerm(
         "retention.leavePermissionDays", of: "permissions to leave early, after their day", defaultDays: 90, minimumDays: 2)
-    /// Journal publishes changes of the last six days.
+    /// How many days past lessons and notes are stored: Journal publishes changes of the last six days.
     private static let copyDays = 8
 
     let logger: Logger

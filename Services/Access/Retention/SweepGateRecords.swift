@@ -11,12 +11,12 @@ import Service
 struct SweepGateRecords: RepeatedWork {
     static let name = "old readings and passages"
 
-    /// The guard's page shows unreadable messages for a day.
+    /// The retention of raw messages; the minimum covers the day for which the guard's page shows unreadable ones.
     private static let rawReadings = RetentionTerm(
         "retention.rawReadingDays", of: "the messages of devices as they were sent", defaultDays: 35, minimumDays: 2)
-    /// The guard's page shows unknown cards for an hour.
+    /// The retention of readings; the minimum covers the hour for which the guard's page shows unknown cards.
     private static let readings = RetentionTerm("retention.readingDays", of: "each touch of a card", defaultDays: 90, minimumDays: 2)
-    /// A device may deliver passages that are 45 days old.
+    /// The retention of passages; the minimum allows for a device that delivers passages 45 days late.
     static let passages = RetentionTerm(
         "retention.passageDays", of: "passages, which families see under «Attendance»", defaultDays: 0, minimumDays: 60)
 
@@ -76,7 +76,7 @@ struct SweepGateRecords: RepeatedWork {
         }
     }
 
-    /// Whole days go, by the clock of each school.
+    /// Deletes a school's rows older than `days` from the tables, by whole days in the school's time zone.
     private func sweep(_ tables: [String], of school: UUID, olderThanDays days: Int?, at now: Date) async throws -> Int {
         guard let days else { return 0 }
         var count = 0

@@ -4,7 +4,7 @@ import Logging
 import Postgres
 import Service
 
-/// Deletes roll calls with their ticks after their term, and with the passages by which their results know who was inside.
+/// Deletes roll calls and their ticks after their term or, if it is shorter, that of the passages they rely on.
 struct SweepRollCalls: RepeatedWork {
     static let name = "old roll calls"
 

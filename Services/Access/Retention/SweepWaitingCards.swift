@@ -6,7 +6,7 @@ import Service
 /// Deletes the lines of card lists whose person never came. Whoever got their number years later would get the card too.
 struct SweepWaitingCards: RepeatedWork {
     static let name = "old waiting cards"
-    /// A list from the spring still meets the pupils of September.
+    /// How many days a line waits: long enough for a list from the spring to meet the pupils of September.
     private static let days: Double = 180
 
     let database: Database

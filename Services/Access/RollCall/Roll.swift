@@ -5,18 +5,19 @@ import Kernel
 import Postgres
 import Web
 
-/// Everybody who might be in the building, class by class, with what the gates know of him.
+/// Everybody who might be in the building, by class, with each person's whereabouts according to the gates.
 struct Roll: Sendable {
     struct Somebody: Sendable {
         let id: UUID
         let name: String
         let isInside: Bool
-        /// When he went out, if that is the last thing known of him.
+        /// When the person went out, if that is their last known passage.
         let leftAt: Date?
-        /// He neither learns nor works here, so his name alone says that he has come.
+        /// Whether the person neither studies nor works here, so that listing the name alone reveals their visit.
         let isGuest: Bool
 
-        /// Whether the roll call waits for him. Passing the turnstile outwards does not say that he has reached the others.
+        /// Whether the roll call waits for this person.
+        /// Passing the turnstile outwards does not prove reaching the others.
         func isExpected(at call: RollCall) -> Bool { isInside || (leftAt ?? .distantPast) >= call.beganAt - RollCall.lead }
     }
 

@@ -6,7 +6,7 @@ import Postgres
 ///
 /// Nothing stores which starts belong together. It follows from their times alone, so the order of their arrival cannot matter.
 struct RollCall: Sendable, Equatable {
-    /// Somebody pressed «Begin», perhaps without a network.
+    /// One press of «Begin», perhaps made offline.
     struct Start: Sendable, Equatable {
         let id: UUID
         let beganAt: Date
@@ -16,15 +16,15 @@ struct RollCall: Sendable, Equatable {
 
     /// A roll call that nobody ends is over after this time, and a later start begins another.
     static let longest: TimeInterval = 2 * 3600
-    /// The alarm sounds before anybody presses a button: whoever went out this long before the start is still asked for.
+    /// How long before the start a person may have left and still be expected, as the alarm sounds before any press.
     static let lead: TimeInterval = 15 * 60
 
-    /// Of its earliest start. Any of its starts finds it.
+    /// The ID of the earliest start. The ID of any of its starts finds the roll call.
     let id: UUID
     let beganAt: Date
     private(set) var endedAt: Date?
     private(set) var starts: [UUID]
-    /// Who sent its starts, each once, the earliest first.
+    /// The people who sent the starts, each once, the earliest first.
     private(set) var begunBy: [UUID]
 
     /// When it was ended, or when it is over by itself.
@@ -49,7 +49,7 @@ struct RollCall: Sendable, Equatable {
         return calls
     }
 
-    /// All that a school keeps, oldest first.
+    /// Returns all of a school's stored roll calls, oldest first.
     static func all(at school: UUID, in tx: borrowing Transaction) throws -> [RollCall] {
         let rows = try tx.rows(
             "select id, began_at, ended_at, begun_by from roll_call_start where school_id = \(school)",
@@ -81,11 +81,11 @@ struct RollCall: Sendable, Equatable {
     }
 }
 
-/// Somebody was seen outside.
+/// A mark in a roll call that somebody was seen outside.
 struct RollCallTick: Sendable, Equatable {
     let id: UUID
     let person: UUID
-    /// Of somebody who is on no list.
+    /// The typed name of somebody who is on no list.
     let typedName: String?
     let tickedBy: UUID?
     let receivedAt: Date

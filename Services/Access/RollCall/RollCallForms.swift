@@ -4,12 +4,12 @@ import Kernel
 import Postgres
 import Web
 
-/// What changes a roll call: the marks of a telephone, and the forms that do the same without scripts.
+/// Handles changes to a roll call: the marks that a phone sends, and the forms that do the same without scripts.
 struct RollCallForms {
     struct Ticks: Inputs {
-        /// Who has come out.
+        /// The person to tick as having come out.
         let out = Input.identifier("out").optional
-        /// Whose ticks are withdrawn.
+        /// The person whose ticks are withdrawn.
         let back = Input.identifier("back").optional
         let name = Input.line("name", .tr("Somebody who is not on the list"), maximumLength: RollCallMarks.longestName).optional
     }
@@ -29,7 +29,7 @@ struct RollCallForms {
         return .json(try await database.read { try RollCallList(of: school, for: visit, in: $0) })
     }
 
-    /// A second press makes a second start, which joins the first.
+    /// Begins a roll call. A second press makes a second start, which joins the first.
     func begin(_ visit: Visit) async throws -> Answer {
         let start = RollCallMarks.Press(start: .v7(), now: visit.now)
         let school = try await database.transaction { tx -> UUID in

@@ -5,14 +5,14 @@ import Kernel
 import Postgres
 import Web
 
-/// What a telephone keeps for an alarm: the school's people, and the roll call that is running. Times are milliseconds since 1970.
+/// What a phone caches for an alarm: the school's people and the running roll call. Times are Unix milliseconds.
 struct RollCallList: Codable, Sendable {
     struct Somebody: Codable, Sendable {
         let id: String
         let name: String
         let isInside: Bool
         let leftAt: Int64?
-        /// True where the reader may not know where he is: `isInside` says nothing then.
+        /// True if the viewer may not know where this person is; `isInside` means nothing then.
         var isWithheld: Bool?
     }
 
@@ -25,17 +25,17 @@ struct RollCallList: Codable, Sendable {
     struct Tick: Codable, Sendable {
         let id: String
         let person: String
-        /// Of somebody who is on no list.
+        /// The typed name of somebody who is on no list.
         let name: String?
     }
 
     struct Call: Codable, Sendable {
         let start: String
-        /// All that it consists of; a telephone may have ticks for any of them.
+        /// The IDs of all the roll call's starts; a phone may have ticks for any of them.
         let starts: [String]
         let beganAt: Int64
         let ticks: [Tick]
-        /// Of its result.
+        /// The URL of the roll call's result.
         let address: String
     }
 
@@ -48,11 +48,11 @@ struct RollCallList: Codable, Sendable {
     let school: String
     let reader: String
     let now: Int64
-    /// `RollCall.longest` and `RollCall.lead`, which a telephone applies by itself while it is alone.
+    /// `RollCall.longest` and `RollCall.lead`, which a phone applies by itself while it is offline.
     let longest: Int64
     let lead: Int64
     let mayEnd: Bool
-    /// The group of the reader's class.
+    /// The ID of the group of the viewer's own class.
     let own: String?
     let groups: [Group]
     let call: Call?
@@ -61,7 +61,7 @@ struct RollCallList: Codable, Sendable {
 
 extension RollCallList {
     init(of school: SchoolRecord, for visit: Visit, in tx: borrowing Transaction) throws {
-        /// Rounded up: a start made after hearing of an end is never earlier than that end.
+        /// Converts to Unix milliseconds, rounded up so that a start made after learning of an end is never before it.
         func milliseconds(_ date: Date) -> Int64 { Int64((date.timeIntervalSince1970 * 1000).rounded(.up)) }
         self.school = school.id.text
         reader = visit.viewer.personID.text

@@ -10,11 +10,11 @@ import Web
 struct RollCallMarks: Codable, Sendable, Equatable {
     /// When a button was pressed, as well as a telephone can tell. All three are milliseconds.
     struct Moment: Codable, Sendable, Equatable {
-        /// Our time when the telephone last heard from us before the press.
+        /// The server's time at the phone's last contact before the press.
         let heardAt: Double
-        /// Our time at the press: `heardAt` and what the telephone's clock has counted since.
+        /// The server's time at the press, estimated as `heardAt` plus what the phone's clock has counted since.
         let at: Double
-        /// What its clock has counted between the press and the sending.
+        /// The time between the press and the sending, by the phone's clock.
         let age: Double
 
         private static let slack: TimeInterval = 60
@@ -43,7 +43,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
         let id: UUID
         let start: UUID
         let person: UUID
-        /// Of somebody who is on no list; `person` is made up then.
+        /// The typed name of somebody who is on no list; `person` is made up then.
         var name: String?
         var isWithdrawn = false
         /// Who was signed in on the telephone.
@@ -57,9 +57,9 @@ struct RollCallMarks: Codable, Sendable, Equatable {
     static let longestName = 100
     private static let (maximumPresses, maximumTicks) = (100, 3000)
 
-    /// Keeps the marks. What names a start or a person of no concern to the school is dropped, so that it holds up nothing behind it.
+    /// Stores the marks. Those naming a start or a person unknown to the school are dropped, so they block no others.
     ///
-    /// - Parameter mayEnd: whether the sender may end a roll call; his ends are dropped otherwise.
+    /// - Parameter mayEnd: whether the sender may end a roll call; the sender's ends are dropped otherwise.
     func merge(at school: UUID, from sender: UUID, mayEnd: Bool, now: Date, in tx: borrowing Transaction) throws {
         guard starts.count + ends.count <= Self.maximumPresses, ticks.count <= Self.maximumTicks else { throw Problem.badRequest }
         if !starts.isEmpty {
@@ -107,7 +107,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
             """)
     }
 
-    /// Those of these who learn or work at the school, visit it or have passed its gates.
+    /// Returns the people among these who study or work at the school, visit it or have passed its gates.
     private static func known(_ people: Set<UUID>, at school: UUID, in tx: borrowing Transaction) throws -> Set<UUID> {
         let own = try Reader.these(Array(people), at: school, in: tx).values.filter { !$0.hasLeft }.map(\.id)
         let others = Array(people.subtracting(own))
@@ -120,7 +120,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
         return Set(own + guests)
     }
 
-    /// A typed name as it is kept; nil when nothing is left of it.
+    /// Returns a typed name trimmed, shortened and without control characters; nil when nothing is left.
     private static func cleaned(_ name: String?) -> String? {
         let signs = (name ?? "").unicodeScalars.filter { $0.properties.generalCategory != .control }.prefix(longestName)
         let text = String(String.UnicodeScalarView(signs)).trimmingCharacters(in: .whitespaces)

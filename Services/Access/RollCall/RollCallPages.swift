@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The page that a telephone keeps. It holds words alone: `roll-call.js` draws it from the kept `RollCallList`.
+/// The roll call page that a phone caches. It has only texts: `roll-call.js` fills it from the cached `RollCallList`.
 struct RollCallPage: Page {
     static let template = "roll-call/phone"
     let title: String
     let section = "roll-call"
     let school: String
     let schools: [RollCallSchool.Choice]
-    /// Of the school's clock.
+    /// The identifier of the school's time zone.
     let zone: String
     let longestName = RollCallMarks.longestName
     let earlier: String
@@ -42,7 +42,7 @@ struct RollCallsPage: Page {
     let section = "roll-call"
     let school: String
     let calls: [Line]
-    /// Where one is begun; nil while one is running.
+    /// The URL that begins a roll call; nil while one is running.
     let begin: String?
 }
 
@@ -68,12 +68,12 @@ extension RollCallsPage {
 }
 
 extension RollCall {
-    /// «20 ноября, 10:05».
+    /// Returns the start's date and time in words: «20 ноября, 10:05».
     func began(_ format: Format, now: Date) -> String {
         "\(format.date(format.zone.day(of: beganAt), thisYear: format.zone.day(of: now).year)), \(format.time(beganAt))"
     }
 
-    /// Beginning one shows everybody's whereabouts, so it is never done namelessly.
+    /// Returns the line naming who began the roll call. That reveals everybody's whereabouts, so it is never anonymous.
     func whoBegan(among staff: [UUID: PersonRecord], for visit: Visit) -> String? {
         let names = begunBy.compactMap { staff[$0]?.name.initials }
         return names.isEmpty ? nil : visit.tr("Begun by: %@", names.joined(separator: ", "))

@@ -23,19 +23,19 @@ struct RollCallResultPage: Page {
     let title: String
     let section = "roll-call"
     let school: String
-    /// «20 ноября, 10:05, завершена в 10:20».
+    /// The roll call's start and state: «20 ноября, 10:05, завершена в 10:20».
     let when: String
     let begunBy: String?
     let summary: String
     /// The gates had nobody inside, so the list of the missing proves nothing.
     let isUnknown: Bool
-    /// It is over, and the reader finds only his own pupils by name; `summary` counts the whole school.
+    /// Whether only the viewer's own pupils are named, as the roll call is over; `summary` counts the whole school.
     let isPartial: Bool
     let missing: [Group]
-    /// It is over and more are missing than a class has, so their classes begin folded.
+    /// Whether the classes start collapsed: the roll call is over and more people are missing than a class has.
     let isFolded: Bool
     let out: [Group]
-    /// Where ticks go; nil once it is over.
+    /// The URL that ticks are posted to; nil once the roll call is over.
     let ticks: String?
     let other: Field
     let end: Confirmation?

@@ -3,7 +3,7 @@ import Foundation
 import Postgres
 import Web
 
-/// Every address of the roll call and who may use it. Each handler finds the school among those where the reader works.
+/// The routes of the roll call and their permissions. Each handler picks the school among the viewer's workplaces.
 struct RollCallRoutes {
     let database: Database
 

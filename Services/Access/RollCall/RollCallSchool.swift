@@ -16,10 +16,11 @@ struct RollCallSchool: Sendable {
     static let input = Input.identifier("school")
 
     let record: SchoolRecord
-    /// Empty for whoever works at one school.
+    /// The schools to switch between; empty for a viewer who works at one.
     let choices: [Choice]
 
-    /// The one that the address names, or else the first; one where he does not work is not found.
+    /// Picks the school that the URL names, or else the viewer's first;
+    /// throws `notFound` if the viewer does not work there.
     init(for visit: Visit, in tx: borrowing Transaction) throws {
         let own = try Directory.schools(Array(try Directory.workplaces(of: visit.viewer, .callRoll, in: tx)), in: tx)
         let asked = visit.query(Self.input)

@@ -3,7 +3,7 @@ import Events
 import Foundation
 import Postgres
 
-/// Whose whereabouts a member of staff reads in a roll call's list or result: everybody's at an alarm, else those he may see anyway.
+/// The people whose whereabouts a staff member sees in a roll call: everybody in an alarm, else as their roles allow.
 enum RollSight: Sendable, Equatable {
     case everybody
     case pupils(Set<UUID>)

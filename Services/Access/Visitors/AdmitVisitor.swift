@@ -4,16 +4,16 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The guard lets a visitor in, or notes that he has gone; whoever he comes to hears of it. Pressed twice it is done once.
+/// Records a visitor's entry or exit for the guard, and publishes it for the host. A repeat changes nothing.
 struct AdmitVisitor: Sendable {
     /// Within this time a second reading of the same pass is a repeat and changes nothing.
     static let sameTouch: TimeInterval = 60
 
     enum Outcome: String, Sendable, CaseIterable {
         case cameIn, wentOut
-        /// It is written down already.
+        /// The entry or exit is already recorded.
         case known
-        /// He was announced for other days, or not any more.
+        /// The visitor is announced for other days, or no longer.
         case notExpected
     }
 
@@ -59,7 +59,7 @@ struct AdmitVisitor: Sendable {
         return .wentOut
     }
 
-    /// His pass was held to the reader, or his name was typed: in when he is outside, out when he is inside.
+    /// Handles a scanned pass or typed name: lets the visitor in if outside, and out if inside.
     func touch(in tx: borrowing Transaction) throws -> Outcome {
         guard let known = try locked(in: tx) else { return .notExpected }
         if let last = known.leftAt ?? known.enteredAt, now.timeIntervalSince(last) < Self.sameTouch { return .known }

@@ -5,10 +5,10 @@ import Kernel
 import Postgres
 import Web
 
-/// Somebody of the staff announces a visitor, or takes it back.
+/// Handles the forms with which a staff member announces a visitor, or cancels the announcement.
 struct AnnounceForm {
     static let inputs = VisitorInputs()
-    /// The first of his schools when it names none of them.
+    /// The school of the visit; the viewer's first school if the form names none of theirs.
     static let school = Input.identifier("school", .tr("School")).optional
     let database: Database
 

@@ -3,14 +3,14 @@ import Kernel
 import Postgres
 import Web
 
-/// Somebody of the staff says who will come, or the guard writes down who stands before him: the visitor gets a number.
+/// Registers a visitor, announced by staff or written down by the guard, and assigns a pass number.
 struct AnnounceVisitor: Sendable {
     let school: UUID
     let facts: Visitor.Facts
     let by: UUID
 
     private static let numbers = 100_000...999_999
-    /// So often a number is tried before the school has run out of them.
+    /// How many random pass numbers are tried before giving up.
     private static let tries = 50
 
     func run(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {

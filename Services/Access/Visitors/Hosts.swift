@@ -16,7 +16,7 @@ struct Hosts: Sendable {
         staff = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: tx)
     }
 
-    /// To choose from while typing.
+    /// The staff's full names, suggested while typing.
     var names: [String] { staff.map { $0.name.full } }
 
     subscript(person: UUID) -> PersonName? { staff.first { $0.id == person }?.name }

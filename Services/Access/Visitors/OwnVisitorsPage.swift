@@ -5,18 +5,18 @@ import Kernel
 import Postgres
 import Web
 
-/// «Мои посетители»: who comes to somebody of the staff, who waits for him now, and a form to announce another one (BY-09).
+/// «Мои посетители»: a staff member's expected and present visitors, and a form to announce another (BY-09).
 struct OwnVisitorsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let about: String
         let state: Tag?
         let pass: String
-        /// Until he has come.
+        /// The URL that cancels the announcement; nil once the visitor has come.
         let cancel: String?
     }
 
-    /// What is asked about a visitor.
+    /// The fields of the form that announces a visitor.
     struct Asked: Encodable, Sendable, Equatable {
         let name: Field
         let host: Field
@@ -36,7 +36,7 @@ struct OwnVisitorsPage: Page {
     let visitors: [Row]
     let hasVisitors: Bool
     let nothing: StateBlock
-    /// For whoever works at several schools.
+    /// The choice of school; only for a viewer who works at several.
     let school: Field?
     let asked: Asked
     let hosts: [String]

@@ -16,9 +16,9 @@ extension Visit {
         return [days, hours].compactMap(\.self).joined(separator: ", ")
     }
 
-    /// What stands below a visitor's name.
+    /// Returns the line below a visitor's name: days, purpose and host.
     ///
-    /// - Parameter host: whom he comes to, for whoever does not know it.
+    /// - Parameter host: the person visited; nil to leave the host out.
     func about(_ visitor: Visitor, host: PersonName?) -> String {
         var parts = [days(of: visitor.facts)]
         if !visitor.facts.purpose.isEmpty { parts.append(visitor.facts.purpose) }

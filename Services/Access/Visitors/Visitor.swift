@@ -6,13 +6,13 @@ import Postgres
 
 /// Somebody who does not belong to the school and comes to it: a parent to the class teacher, a craftsman for a week.
 struct Visitor: Sendable, Equatable {
-    /// What is written down of him, by whoever expects him or by the guard.
+    /// A visitor's details, entered by the announcing staff member or by the guard.
     struct Facts: Sendable, Equatable {
         let name: String
         var purpose = ""
-        /// What he shows at the door; only where the school's rules ask for it.
+        /// The identity document shown at the door; only where the school's rules ask for it.
         var document = ""
-        /// Whom he comes to; nil for nobody in particular.
+        /// The staff member being visited; nil for nobody in particular.
         var host: UUID?
         let from: Day
         let until: Day
@@ -22,30 +22,31 @@ struct Visitor: Sendable, Equatable {
 
     let id: UUID
     let schoolID: UUID
-    /// On his pass.
+    /// The number on the visitor's pass.
     let number: String
     let facts: Facts
     let announcedBy: UUID
     let isCancelled: Bool
-    /// When he last came on the day that is asked about, and went again.
+    /// The visitor's last entry on the queried day; `leftAt` is the exit after it.
     let enteredAt: Date?
     let leftAt: Date?
 
     var isInside: Bool { enteredAt != nil && leftAt == nil }
 
-    /// Whether the guard waits for him: whoever comes for a week goes out to lunch and comes back; a mother who has been here does not.
+    /// Whether the guard still expects the visitor:
+    /// one announced for several days may return, a one-day visitor does not.
     var isAwaited: Bool {
         guard !isInside, !isCancelled else { return false }
         return enteredAt == nil || facts.from < facts.until
     }
 
-    /// Whether he is one of this person's: he comes to him, or was announced by him, at a school where he works still.
+    /// Whether the viewer is this visitor's host or announcer, and still works at the school.
     func concerns(_ viewer: Viewer, in tx: borrowing Transaction) throws -> Bool {
         guard facts.host == viewer.personID || announcedBy == viewer.personID else { return false }
         return try Directory.workplaces(of: viewer, .announceVisitors, in: tx).contains(schoolID)
     }
 
-    /// Whether he should have gone by now.
+    /// Whether the visitor is still inside after the announced end of the visit.
     func isOverdue(at now: Date, in zone: SchoolZone) -> Bool {
         guard isInside, let ends = facts.ends else { return false }
         return zone.timeOfDay(of: now) > ends
@@ -74,12 +75,12 @@ struct Visitor: Sendable, Equatable {
             """, on: day, in: tx)
     }
 
-    /// Who is in the building: for the guard in the evening, and for the roll call after an evacuation.
+    /// Returns the visitors in the building, for the guard in the evening and for the roll call after an evacuation.
     static func inside(school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [Visitor] {
         try all(at: school, on: day, in: tx).filter(\.isInside)
     }
 
-    /// Who comes to somebody, or was announced by him, from a day on.
+    /// Returns the visitors that a person hosts or has announced, from a day on.
     static func of(_ person: UUID, from day: Day, in tx: borrowing Transaction) throws -> [Visitor] {
         try found(
             """

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the guard does with visitors.
+/// Handles the guard's forms for visitors: registering one, and letting one in or out.
 struct VisitorDeskForm {
     static let inputs = VisitorInputs()
     static let pass = Input.lookup(
@@ -19,7 +19,7 @@ struct VisitorDeskForm {
         AdmitVisitor(visitor: visitor, gateGuard: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
     }
 
-    /// Somebody stands there whom nobody has announced: he is written down and let in at once, and his host is told.
+    /// Registers an unannounced visitor and lets them in at once; the host is notified.
     func write(_ visit: Visit) async throws -> Answer {
         let (school, reader, id) = (try visit.uuid("school"), try await visit.formReader(), UUID.v7(at: visit.now))
         let admit = admit(id, visit)
@@ -31,7 +31,7 @@ struct VisitorDeskForm {
         return await there(school, id, outcome)
     }
 
-    /// A pass is held to the reader, or a name is typed.
+    /// Lets a visitor in or out by a scanned pass or a typed name.
     func touch(_ visit: Visit) async throws -> Answer {
         let (school, typed, today) = (try visit.uuid("school"), try await visit.formReader().read(Self.pass), visit.today)
         let nobody = FieldErrors(Self.pass, visit.tr("Nobody with this number or name is expected today."))

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Who is inside and who is expected today; the page follows by itself.
+/// The live-updating lists of the visitors who are inside and who are expected today.
 struct VisitorLists: Encodable, Sendable, Equatable {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -44,15 +44,15 @@ extension VisitorLists {
     }
 }
 
-/// Visitors as the guard has them before him: who is inside, who is expected today, and whoever has just come without a word (BY-09).
+/// The guard's page of visitors: who is inside, who is expected today, and a form for unannounced ones (BY-09).
 struct VisitorDeskPage: Page {
     static let template = "visitors/desk"
     let title: String
     let section = "desk-visitors"
     let school: String
-    /// Everybody in the building.
+    /// The URL of the list of everybody in the building.
     let everybody: String
-    /// What has just been written down.
+    /// The confirmation of the entry or exit just recorded.
     let done: String?
     let pass: Field
     let lists: VisitorLists

@@ -4,13 +4,13 @@ import Web
 
 /// The fields that describe a visitor.
 struct VisitorInputs: Inputs {
-    /// Somebody who comes for longer than a year belongs to the staff.
+    /// The longest validity of a pass; somebody who comes for over a year belongs to the staff.
     private static let maximumDays = 366
 
     let name = Input.line("name", .tr("Who comes"), maximumLength: 120).ifEmpty(.tr("Write who comes."))
     let host = Input.lookup("host", .tr("To whom")).assisted(suggestions: "hosts").optional
     let purpose = Input.line("purpose", .tr("What for"), maximumLength: 120).or("")
-    /// Today when it is empty.
+    /// The first day of the visit; today if left empty.
     let from = Input.day("from", .tr("Day")).checked(.tr("This day has passed.")) { day, visit in day >= visit.today }.optional
     let until = Input.day("until", .tr("Last day"), hint: .tr("For whoever comes on several days.")).optional
     let begins = Input.time("begins", .tr("Comes at")).optional
@@ -20,9 +20,9 @@ struct VisitorInputs: Inputs {
         hint: .tr("Only where your school's rules ask for it. Otherwise he shows it to the guard, and nobody copies it.")
     ).or("")
 
-    /// What a form says; `own` is whom he comes to when nobody is named.
+    /// Reads the submitted form; `own` is the host when it names none.
     ///
-    /// - Throws: `FieldErrors`, everything that is wrong at once.
+    /// - Throws: `FieldErrors`, with all validation errors at once.
     func facts(in reader: FormReader, own: UUID?, among hosts: Hosts) throws -> Visitor.Facts {
         let visit = reader.visit
         var (errors, person) = (FieldErrors(), own)

@@ -6,7 +6,7 @@ import Postgres
 import Service
 import Web
 
-/// Every address about visitors, and about people without a card, and who may use it.
+/// The routes for visitors and for people without a card, and their permissions.
 struct VisitorRoutes {
     let parts: Parts
 
@@ -28,7 +28,7 @@ struct VisitorRoutes {
         ) { try await term.save($0) }
     }
 
-    /// Whoever works at the school expects somebody.
+    /// Adds the routes with which staff announce visitors.
     private func hosts(_ book: inout RouteBook, _ database: Database) {
         let form = AnnounceForm(database: database)
         book.page("/access/visitors", .announceVisitors, about: .anySchool, inputs: OwnVisitorsPage.done) {

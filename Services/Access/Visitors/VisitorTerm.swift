@@ -7,9 +7,9 @@ import Messaging
 import Postgres
 import Service
 
-/// How long a school keeps what it has written down of its visitors.
+/// A school's retention period for its records of visitors.
 enum VisitorTerm {
-    /// A year. Archives keep the everyday papers of a guard's post so long: requests for a pass, books of his shifts.
+    /// The default in days: a year, as long as archives keep a guard post's pass requests and shift books.
     static let usual = 365
     static let possible = 1...1825
 
@@ -26,7 +26,7 @@ enum VisitorTerm {
     }
 }
 
-/// Ends what is over: in the night the visits of which nobody has noted the end, and after the school's term everything about a visitor.
+/// A job that closes past days' visits with no recorded exit, and erases visitors after the school's retention period.
 struct ForgetVisitors: RepeatedWork {
     static let name = "visitors of the past"
 

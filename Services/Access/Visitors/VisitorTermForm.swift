@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Saves for how long visitors are kept.
+/// Saves the retention period for visitors' records.
 struct VisitorTermForm {
     static let days = Input.whole(
         "days", .tr("For how many days"), in: VisitorTerm.possible,

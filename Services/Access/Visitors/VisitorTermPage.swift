@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the operator says for how long visitors are kept.
+/// The page where the operator sets the retention period for visitors' records.
 struct VisitorTermPage: Page {
     static let template = "visitors/term"
     let title: String

@@ -9,9 +9,9 @@ struct Wardrobe: Sendable {
     static let maximumHooks = 5000
 
     enum Touched: Sendable, Equatable {
-        /// The coat hangs there now.
+        /// The coat now hangs on this hook.
         case hung(Int)
-        /// The coat goes; it hung there.
+        /// The coat is given back from this hook; nil for a repeated swipe.
         case gone(Int?)
         /// There is no free hook.
         case full

@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The attendant's page: a card, a hook.
+/// The wardrobe attendant's page, where a card swipe assigns or frees a hook.
 struct WardrobePage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let hook: Int
         let name: String
         let person: String
         let since: String
-        /// Hangs there since an earlier day.
+        /// Whether the coat has hung there since an earlier day.
         let isForgotten: Bool
     }
 
@@ -19,7 +19,7 @@ struct WardrobePage: Page {
     let title: String
     let section = "wardrobe"
     let address: String
-    /// The hook of whoever has just been here, in large.
+    /// The hook of the person just served, shown in large type.
     let hook: String?
     let said: String?
     let who: Field
@@ -31,7 +31,7 @@ struct WardrobePage: Page {
 }
 
 extension WardrobePage {
-    /// Whose coat has just come or gone.
+    /// The query parameters that confirm whose coat was just taken or given back.
     struct Query: Inputs {
         let who = Input.identifier("who")
         let hook = Input.whole("hook", in: 1...Wardrobe.maximumHooks)

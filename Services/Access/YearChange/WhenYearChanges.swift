@@ -35,7 +35,9 @@ enum WhenYearChanges {
         if let part { try outbox.publish(AccessFollowedYear(part: part), in: tx) }
     }
 
-    /// A leaver's permission keeps its class: it holds for nobody while he is away, and again when he is back.
+    /// Moves pupils' permissions to leave early to their new classes, or back when the year change is undone.
+    ///
+    /// A leaver's permission keeps its class: it is invalid while the pupil is away, and valid again after a return.
     private static func carryPermissions(along change: YearChangeChanged, forwards: Bool, in tx: borrowing Transaction) throws {
         guard let day = change.day else { return }
         let (old, new) = (change.pupils.map(\.fromClassID), change.pupils.map(\.toClassID))

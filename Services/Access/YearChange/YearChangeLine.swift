@@ -13,7 +13,7 @@ struct YearChangeLine: Page {
     let firstGradersWithoutCard: Int
     let booksOfLeavers: Int
     let oldTextbooks: Int
-    /// Empty at a school that has neither cards nor a library.
+    /// The line's text; empty at a school that has neither cards nor a library.
     let text: String
 
     init(for visit: Visit, _ database: Database) async throws {
