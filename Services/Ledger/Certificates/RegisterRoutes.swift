@@ -3,7 +3,7 @@ import Messaging
 import Postgres
 import Web
 
-/// CE-1, CE-3: the terms of a register, and the decisions of a school that keeps its own.
+/// The routes for a register's terms, and for the decisions of a school that keeps its own (CE-1, CE-3).
 struct RegisterRoutes {
     let database: Database
     let outbox: Outbox

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A child learns in a programme that his certificate pays: its nominal shrinks no more (SE-03).
+/// Records a child's enrolment in a programme paid by certificate, after which the nominal stops shrinking (SE-03).
 struct WhenProgrammeIsChosen {
     static let hearing = Hearing(
         queue: "ledger.programmes",

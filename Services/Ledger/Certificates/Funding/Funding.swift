@@ -23,26 +23,26 @@ struct Funding: Equatable {
     let child: UUID
     let organisationID: UUID
     let programme: String
-    /// Of the last request, with its owner's epoch.
+    /// The version of the last consumed request, combined with its publisher's epoch.
     let heardVersion: Int64
     let requestVersion: Int64
     let version: Int64
     let state: FundingState
     let refusal: FundingRefusal?
-    /// Whose budget pays; nil until the money is reserved.
+    /// The register whose budget pays; nil until the money is reserved.
     let registerID: UUID?
     let split: Split
     let endsOn: Day?
     let isInherited: Bool
-    /// The first day on which something is to be booked.
+    /// The next day on which something is to be booked for the contract.
     let nextOn: Day?
-    /// None until the money is reserved.
+    /// The contract's months; empty until the money is reserved.
     var months: [FundingMonth] = []
 
-    /// Those on whose first day the contract stands (CE-9).
+    /// The months on whose first day the contract is still in force (CE-9).
     var standingMonths: [FundingMonth] { months.filter { $0.firstDay <= endsOn ?? $0.firstDay } }
 
-    /// What others are told of it.
+    /// The event that publishes this state to other services.
     var changed: FundingChanged {
         let told =
             state == .needsConsent
@@ -64,10 +64,10 @@ struct FundingMonth: Equatable {
     let month: Day
     let firstDay: Day
     let lastDay: Day
-    /// Both parts as they were reserved.
+    /// The certificate's part of the month as it was reserved; `parents` is the parents' part.
     let certificate: Money
     let parents: Money
-    /// In percent; 0 for a month after the contract's end.
+    /// The share of the month that is delivered, in percent; 0 for a month after the contract's end.
     let delivered: Int
     let isPaid: Bool
     let reserved: Money
@@ -86,7 +86,7 @@ extension Funding.Split {
 }
 
 extension Funding {
-    /// Whoever decides or books for a contract holds this lock, also before the contract has a row. It is taken before any other.
+    /// Locks a contract for deciding or booking, even before it has a row. Take this lock before any other.
     static func lock(_ contract: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(current_schema() || '.funding.' || \(contract.text), 0))")
     }
@@ -95,8 +95,10 @@ extension Funding {
         try read("contract_id = \(contract)", in: transaction).first
     }
 
-    /// Ends the contracts `f` that Journal has no longer, so that nobody could terminate them, with the month that runs. The next round
-    /// books it. Call it before a certificate is locked.
+    /// Ends the contracts `f` that match a condition with the current month; the next run of the job books that.
+    ///
+    /// It is for contracts that Journal no longer has, which nobody could terminate.
+    /// Call it before a certificate is locked.
     static func endWithMonth(where condition: SQL, in transaction: borrowing Transaction, at now: Date) throws {
         let running = try transaction.rows(
             "select contract_id, register_id from funding f where next_on is not null and ends_on is null and \(condition) order by 1",
@@ -111,7 +113,7 @@ extension Funding {
         }
     }
 
-    /// A page of all of them in the order of their ids, for republishing.
+    /// Returns a page of all fundings in the order of their IDs, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [Funding] {
         try read("\(after)::uuid is null or contract_id > \(after) order by contract_id limit \(limit)", in: transaction)
     }

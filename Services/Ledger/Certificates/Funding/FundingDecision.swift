@@ -10,7 +10,7 @@ struct FundingDecision: Equatable {
         /// Nil where the year has no nominal for this child.
         var freeBalance: Money?
         var rate: Money?
-        /// What is left under the cap; nil without one.
+        /// The money left under the register's cap; nil without a cap.
         var roomUnderCap: Money?
     }
 
@@ -47,15 +47,15 @@ struct FundingDecision: Equatable {
 }
 
 extension FundingRequested {
-    /// Withdrawn, or terminated before its first day.
+    /// Whether the contract was withdrawn, or terminated before its first day.
     var takesNoEffect: Bool { isWithdrawn || endsOn.map { $0 < from } ?? false }
 
-    /// The child was enrolled without waiting for this answer.
+    /// Whether the child was enrolled without waiting for Ledger's answer.
     var isRunning: Bool { isInherited || reservedBefore != nil }
 }
 
 extension FundingDecision.Means {
-    /// As they stood on the day of the confirmation, so an answer that comes late, in the next month or year, is the same.
+    /// Takes the means as of the day of confirmation, so that a late answer, in the next month or year, is the same.
     init(_ account: CertificateAccount, for request: FundingRequested) {
         let (year, certificate) = (account.balance.year, account.certificate)
         // A frozen balance holds also for a contract that was confirmed before the first one, and is heard after it.

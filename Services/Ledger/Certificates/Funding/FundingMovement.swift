@@ -19,7 +19,7 @@ struct FundingMovement: Equatable {
     let target: Place
     let amount: Money
 
-    /// What brings the accounts of a month to what is owed for it (CE-9, CE-10). A rule without I/O.
+    /// Returns the movements that bring a month's accounts to what is owed for it (CE-9, CE-10). A rule without I/O.
     ///
     /// - Parameter isDue: whether the month is paid now.
     static func settling(_ month: FundingMonth, isDue: Bool) -> [FundingMovement] {

@@ -2,7 +2,7 @@ import Directory
 import Postgres
 import Web
 
-/// What certificates have reserved and paid, for those who pay and those who are paid (CE-11, CE-13).
+/// The routes of the reports on certificate money, for payers and for the organisations paid (CE-11, CE-13).
 struct FundingRoutes {
     let database: Database
 

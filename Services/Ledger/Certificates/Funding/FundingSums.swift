@@ -11,7 +11,7 @@ struct FundingSums: Equatable, Sendable {
 
     var used: Money { reserved + paid }
 
-    /// By child and year, whichever register pays. A year in which nothing was ever reserved is left out.
+    /// Returns the sums by child and year, whichever register pays. Years without any reserve are left out.
     static func of(children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Int: FundingSums]] {
         grouped(
             try transaction.rows(
@@ -23,7 +23,7 @@ struct FundingSums: Equatable, Sendable {
                 """, as: UUID.self, Int.self, Money.self, Money.self))
     }
 
-    /// By register and year: what counts against the cap (CE-13).
+    /// Returns the sums by register and year, which count against the cap (CE-13).
     static func of(registers: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Int: FundingSums]] {
         grouped(
             try transaction.rows(

@@ -15,7 +15,9 @@ struct ParentsPart {
     static func serviceID(of contract: UUID) -> UUID { .derived(from: contract, "ledger.service") }
     private static func subscriptionID(of contract: UUID) -> UUID { .derived(from: contract, "ledger.subscription") }
 
-    /// - Throws: `NotYet` until Ledger has heard of the child and the organisation.
+    /// Creates the paid service and the subscription for a contract's parents' part.
+    ///
+    /// - Throws: `NotYet` until Ledger knows the child and the organisation.
     static func open(for request: FundingRequested, _ split: Funding.Split, in transaction: borrowing Transaction, at now: Date) throws {
         let (contract, service) = (request.contractID, serviceID(of: request.contractID))
         guard let account = try transaction.account(of: request.personID, at: now),

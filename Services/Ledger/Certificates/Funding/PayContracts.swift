@@ -6,9 +6,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Pays each month of a contract when its first day has come by the clock of the register (CE-9), also months that were missed.
+/// A job that pays each month of a contract from its first day in the register's time zone (CE-9), also missed months.
 ///
-/// Copies may look at once and be killed anywhere: each contract is a transaction of its own under the contract's lock.
+/// Instances may run at once and be killed anywhere:
+/// each contract is a transaction of its own under the contract's lock.
 struct PayContracts: RepeatedWork {
     static let name = "contracts of certificates"
     let database: Database

@@ -5,10 +5,10 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Brings the books of a contract to what is owed today, and publishes how it stands.
+/// Brings the books of a contract to what is owed today, and publishes its state.
 ///
-/// It compares balances with what is owed and does not ask what has happened. So a round after weeks of downtime, and a termination that
-/// is heard after its next month was paid, leave the same balances as if all had come in time.
+/// It compares balances with what is owed and does not ask what has happened. So a run after weeks of downtime,
+/// and a termination that arrives after its next month was paid, leave the same balances as if all had come in time.
 struct SettleFunding {
     let contract: UUID
 

@@ -1,5 +1,6 @@
 extension VerifyBooks {
-    /// What the books of certificates hold to. A movement is one row with both its accounts, so none can be out of balance.
+    /// The invariants of the books of certificates.
+    /// A movement is one row with both accounts, so none can be unbalanced.
     static let claimsOfCertificates: [Claim] = [
         Claim(
             text: "what is reserved and paid for a month of a contract is the sum of its movements, and began as its share",

@@ -5,9 +5,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A contract asks for the money of a certificate, or says that it needs less of it. Every version that is news gets an answer.
+/// Handles a contract's request for certificate money, or for less of it. Every new version gets an answer.
 struct WhenFundingIsAsked {
-    /// One message a transaction: each takes the locks of a register and a child, and two batches would take them in different orders.
+    /// The consumer, one message per transaction: each locks a register and a child, and two batches could deadlock.
     static let hearing = Hearing(
         queue: "ledger.funding", batch: 1,
         [
@@ -19,10 +19,10 @@ struct WhenFundingIsAsked {
         ])
 
     let request: FundingRequested
-    /// Of the request, with its owner's epoch: only a higher one applies.
+    /// The request's version, combined with its publisher's epoch; only a higher one applies.
     let version: Int64
 
-    /// - Throws: `NotYet` while Ledger has not heard of a child or an organisation that it has to book for.
+    /// Decides and books the request; throws `NotYet` until Ledger knows the child and the organisation.
     func react(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         let contract = request.contractID
         try Funding.lock(contract, in: transaction)
@@ -90,6 +90,8 @@ struct WhenFundingIsAsked {
             """)
     }
 
+    /// Records the contract's end and its undelivered shares of months.
+    ///
     /// Both only ever lower what is owed: what has gone back may be reserved by another contract by now.
     private func noteWhatIsNotOwed(in transaction: borrowing Transaction) throws {
         if request.isWithdrawn || request.endsOn != nil {
@@ -111,7 +113,7 @@ struct WhenFundingIsAsked {
             """)
     }
 
-    /// Journal has named all its contracts, and has lost those that it left out.
+    /// Ends the contracts missing from a full republication by Journal, which has therefore lost them.
     static func endUnnamed(in run: UUID, _ transaction: borrowing Transaction, at now: Date) throws {
         try Funding.endWithMonth(
             where: """

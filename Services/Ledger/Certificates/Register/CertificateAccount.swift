@@ -4,15 +4,15 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A child's certificate in one financial year, locked together with the terms of his register: what a reserve is decided by.
+/// A child's certificate in one financial year, locked with its register's terms, for deciding on a reserve.
 struct CertificateAccount {
     let certificate: CertificateAccountChanged
     let terms: CertificateTerms
-    /// As it stood when the locks were taken.
+    /// The certificate's balance as it stood when the locks were taken.
     let balance: CertificateBalance
     private let day: Day
 
-    /// That of the child's present school.
+    /// The register of the child's present school.
     var registerID: UUID { terms.registerID }
 
     /// Locks the terms of the child's register, and then his certificate. A child without one gets the state `notIssued`.
@@ -38,7 +38,9 @@ struct CertificateAccount {
     /// Whether the certificate is active on a day, and the child under eighteen.
     func isActive(on day: Day) -> Bool { certificate.isActive(on: day) }
 
-    /// The year's first reserve stops the nominal from shrinking (CE-7); a later one changes nothing. `tell` publishes it.
+    /// Freezes the nominal at the year's first reserve, so it stops shrinking (CE-7); later calls change nothing.
+    ///
+    /// `tell` publishes the change.
     func freeze(in transaction: borrowing Transaction) throws {
         let year = balance.year
         guard let first = Day(year: year, month: 1, day: 1), let last = Day(year: year, month: 12, day: 31) else { return }

@@ -6,7 +6,8 @@ import Postgres
 
 /// Publishes children's certificates: the whole state, and what it can pay this year where that has changed.
 enum CertificateNews {
-    /// A child of whom Ledger has not heard is published when it has.
+    /// Publishes these children's certificates.
+    /// That of a child whom Ledger does not know yet is published once it does.
     static func tell(_ children: [UUID], in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         let places = Array(try CertificatePlace.of(children, in: transaction))
         let known = try transaction.rows(
@@ -20,7 +21,7 @@ enum CertificateNews {
         if !states.isEmpty { try outbox.publish(states.map(\.event), in: transaction) }
     }
 
-    /// Publishes `CertificateChanged` for those of these locked certificates that can pay something else than was last said.
+    /// Publishes `CertificateChanged` for each of these locked certificates whose spending power has changed.
     ///
     /// - Returns: the certificates as they were read.
     @discardableResult

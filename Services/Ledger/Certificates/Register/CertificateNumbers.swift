@@ -2,7 +2,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// One number at one child (CE-2). Whoever gives or takes a number holds its lock until he commits, so two cannot both find it free.
+/// Keeps certificate numbers unique (CE-2).
+/// A number is locked until commit, so two transactions cannot both find it free.
 enum CertificateNumbers {
     static let length = 10
 
@@ -14,14 +15,15 @@ enum CertificateNumbers {
         for number in numbers.sorted() { try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\(number), 38))") }
     }
 
-    /// Locks a number and says whether another child has it. That of a child who is forgotten stays taken: registers of months name it.
+    /// Locks a number and returns whether another child has it.
+    /// An erased child's stays taken: monthly registers name it.
     static func isTaken(_ number: String, fromOtherThan child: UUID, in transaction: borrowing Transaction) throws -> Bool {
         try lock([number], in: transaction)
         return try transaction.first(
             "select exists (select from certificate_account where number = \(number) and person_id <> \(child))", as: Bool.self) ?? true
     }
 
-    /// Locks a number and says whether the keeper would find it at another child too.
+    /// Locks a number and returns whether another child, not erased, has it too.
     static func isShared(_ number: String, by child: UUID, in transaction: borrowing Transaction) throws -> Bool {
         try lock([number], in: transaction)
         return try transaction.first(
@@ -29,7 +31,7 @@ enum CertificateNumbers {
             as: Bool.self) ?? true
     }
 
-    /// A number that nobody has had or asked for; it is locked.
+    /// Returns a new, locked number that nobody has had or asked for.
     static func make(in transaction: borrowing Transaction) throws -> String {
         while true {
             let number = String(Int64.random(in: 1_000_000_000...9_999_999_999))
@@ -43,7 +45,7 @@ enum CertificateNumbers {
         }
     }
 
-    /// For each number that exactly one other child has, that child.
+    /// Returns the other holder of each number that exactly one other child has.
     static func onlyOtherHolders(of numbers: [String], than child: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
         guard !numbers.isEmpty else { return [] }
         return try transaction.rows(

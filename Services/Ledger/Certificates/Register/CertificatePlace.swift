@@ -9,7 +9,7 @@ struct CertificatePlace: Sendable, Equatable {
     let registerID: UUID
     let zone: SchoolZone
 
-    /// By child. One of whom Ledger has not heard is left out.
+    /// Returns the places by child; children whom Ledger does not know are left out.
     static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: CertificatePlace] {
         let accounts = try transaction.rows(
             "select person_id, school_id, time_zone from meals_account where person_id = any(\(children))",

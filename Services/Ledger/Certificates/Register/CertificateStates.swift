@@ -10,7 +10,7 @@ enum CertificateStates {
         let event: CertificateAccountChanged
     }
 
-    /// By child. One of whom Ledger has no certificate or has not heard is left out.
+    /// Returns the children's certificates, leaving out children without one or unknown to Ledger.
     static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [State] {
         guard !children.isEmpty else { return [] }
         let places = try CertificatePlace.of(children, in: transaction)
@@ -38,7 +38,7 @@ enum CertificateStates {
         }.compactMap(\.self)
     }
 
-    /// A page of all that have been published, for republishing.
+    /// Returns a page of all published certificates, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateAccountChanged] {
         let children = try transaction.rows(
             """
@@ -48,7 +48,8 @@ enum CertificateStates {
         return try of(children, in: transaction).map(\.event)
     }
 
-    /// The claims that the keeper has not decided between, and those that name the child's number; the weightiest source first.
+    /// Returns each child's undecided claims and those that name the child's number,
+    /// the most authoritative source first.
     private static func openClaims(of children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [CertificateClaim]] {
         let rows = try transaction.rows(
             """

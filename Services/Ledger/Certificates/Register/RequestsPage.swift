@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What waits for a school that keeps its own register: families' requests and numbers that disagree. It names no child (D-05).
+/// The families' requests and conflicting numbers that a school with its own register must decide; no names (D-05).
 struct RequestsPage: Page {
     struct Row: Encodable, Sendable {
         let accountNumber: String
@@ -13,7 +13,7 @@ struct RequestsPage: Page {
         /// The certificate's state, the request and the disagreement, a sentence each.
         let notes: [String]
         let fields: [Field]
-        /// Only where a request waits.
+        /// The field for the reason to decline; only where a request is pending.
         let reason: Field?
         let canActivate: Bool
         let canSettle: Bool
@@ -25,12 +25,12 @@ struct RequestsPage: Page {
     let name: String
     let keptElsewhere: String?
     let saved: String?
-    /// Of a refused form whose child is not on the page.
+    /// A form error that has no field on the page to be shown beside.
     let refusal: String?
     let address: String
     let search: Field
     let rows: [Row]
-    /// How many more wait than are shown.
+    /// A note on how many pending cases are not shown.
     let more: String?
 }
 
@@ -38,7 +38,7 @@ extension RequestsPage {
     static let search = Input.line("q", .tr("Account number or pupil code"), maximumLength: 40).optional
     private static let mostShown = 20
 
-    /// Of `certificate_account a`: the keeper has something to decide.
+    /// The SQL condition on `certificate_account a` that the register keeper has something to decide.
     private static let waits: SQL = """
         not a.is_erased and (a.requested_number is not null
             or exists (select from certificate_claim c where c.person_id = a.person_id and c.is_open and c.number <> a.number)
@@ -75,7 +75,7 @@ extension RequestsPage {
         more = hidden > 0 ? visit.tr("Not shown: %@. They move up as you decide, and the search finds each.", hidden) : nil
     }
 
-    /// For how many pupils of each school something waits.
+    /// Returns, by school, how many pupils have a case for the keeper to decide.
     static func count(at schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: Int] {
         let counts = try tx.rows(
             """
@@ -85,7 +85,8 @@ extension RequestsPage {
         return Dictionary(counts, uniquingKeysWith: +)
     }
 
-    /// The oldest request first; only one child where an account was typed.
+    /// Returns the first pending cases, oldest request first, and their total;
+    /// one child's only if an account was typed.
     private static func waiting(
         at school: UUID, typed: String?, at now: Date, in tx: borrowing Transaction
     ) throws -> (rows: [Waiting], total: Int) {

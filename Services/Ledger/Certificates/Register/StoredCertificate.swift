@@ -12,22 +12,22 @@ struct StoredCertificate: Sendable, Equatable {
     private(set) var state: CertificateState
     var lastDay: Day?
     private(set) var activatedOn: Day?
-    /// Of the request that waits.
+    /// The number in the pending request; nil without one.
     var requestedNumber: String?
     var requestedLastDay: Day?
-    /// Of the latest request, also after its answer.
+    /// When the latest request was made; stays after its answer.
     var requestedAt: Date?
     var declined: CertificateDecline?
     var answer: CertificateAnswer?
     let isErased: Bool
 
-    /// Of `certificate_account a`.
+    /// The columns to select from `certificate_account a`.
     static let columns: SQL = """
         a.person_id, a.number, a.number_source, a.state, a.last_on, a.activated_on, a.requested_number, a.requested_last_on,
         a.requested_at, a.declined_reason, a.declined_on, a.answered_id, a.refusal, a.is_erased
         """
 
-    /// Makes the row where there is none.
+    /// Locks and returns a child's row, creating it if there is none.
     static func locked(_ child: UUID, in transaction: borrowing Transaction) throws -> StoredCertificate {
         try CertificateAccount.lock(child, in: transaction)
         let rows = try transaction.records("select \(columns) from certificate_account a where person_id = \(child)", as: Self.self)
@@ -40,7 +40,9 @@ struct StoredCertificate: Sendable, Equatable {
         return CertificateRequest(number: requestedNumber, day: zone.day(of: requestedAt))
     }
 
-    /// Takes a number unless the present one has a weightier source. Of two from Ledger the later one counts: staff has decided it.
+    /// Takes a number unless the present one has a more authoritative source.
+    ///
+    /// Of two from Ledger the later one counts: staff has decided it.
     mutating func take(_ number: String, from source: CertificateSource) {
         let order: [CertificateSource] = [.ledger, .journal, .identity]
         guard let weight = order.firstIndex(of: source) else { return }
@@ -49,19 +51,17 @@ struct StoredCertificate: Sendable, Equatable {
         if state == .notIssued { state = .issued }
     }
 
-    /// Staff activates it: this answers the family's request.
+    /// Activates the certificate on staff's decision, which also answers the family's request.
     mutating func activate(on day: Day) {
         if state != .active { activatedOn = day }
         state = .active
         (requestedNumber, requestedLastDay, declined) = (nil, nil, nil)
     }
 
-    /// It was active before there was a register, which is no news to the family.
+    /// Marks a certificate from before the register as active, with no activation day, as it is no news to the family.
     mutating func keepActive() { state = .active }
 
-    /// Keeps a number among the child's claims.
-    ///
-    /// - Returns: false when it was there.
+    /// Records a number among the child's claims; returns false if it was there already.
     @discardableResult
     func note(_ number: String, from source: CertificateSource, at now: Date, in transaction: borrowing Transaction) throws -> Bool {
         try transaction.execute(
@@ -71,7 +71,7 @@ struct StoredCertificate: Sendable, Equatable {
             """) > 0
     }
 
-    /// Stores and publishes it. A child with whom it shared its former number alone, or shares the new one alone, is published too.
+    /// Stores and publishes the certificate, and publishes that of the only other holder of its old or new number.
     func save(was former: StoredCertificate, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         let numbers = number == former.number ? [] : [former.number, number].compactMap { $0 }
         try CertificateNumbers.lock(numbers, in: transaction)

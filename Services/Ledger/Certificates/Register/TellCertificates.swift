@@ -7,8 +7,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Publishes certificates that have changed without being touched: by new terms, a move, a school that joined or left a municipality,
-/// the eighteenth birthday or the new year. A municipality has tens of thousands, so it goes by portions.
+/// A job that publishes the certificates that have changed without being edited.
+///
+/// Causes are new terms, a transfer, a school that joined or left a municipality,
+/// the eighteenth birthday or the new year. A municipality has tens of thousands, so it works in batches.
 struct TellCertificates: RepeatedWork {
     static let name = "certificates"
     private static let portion = 200
@@ -20,8 +22,9 @@ struct TellCertificates: RepeatedWork {
 
     func round() async throws -> Int { try await tell(at: Date()) }
 
-    /// Marks the certificate of a pupil who is at another school than was published. Call it before his account is moved: that is the
-    /// order of locks.
+    /// Marks for publishing the certificate of a pupil whose school has changed.
+    ///
+    /// Call it before the pupil's account is moved: that is the order of locks.
     static func follow(_ pupil: PupilChanged, version: Int64, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -49,7 +52,7 @@ struct TellCertificates: RepeatedWork {
         }
     }
 
-    /// Does a portion of the first kind of work that there is. Rows that somebody holds wait for the next round.
+    /// Processes one batch of the first kind of pending work, and returns its size. Locked rows wait for the next run.
     private static func tellPortion(of chosen: ItemFilter, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws
         -> Int
     {
@@ -73,7 +76,8 @@ struct TellCertificates: RepeatedWork {
         return try CertificateNews.tellNominals(of: behind, in: transaction, outbox, at: now).count
     }
 
-    /// The certificates whose time has come, whose pupil has become known, and whose school has another register.
+    /// Returns SQL sources of certificates to publish:
+    /// those due, of a newly known pupil, or of a school in another register.
     private static func changed(at now: Date, schools: [SchoolRecord]) -> [SQL] {
         [
             "certificate_account a join meals_account m on m.person_id = a.person_id and a.tell_at <= \(now)",
@@ -91,7 +95,7 @@ struct TellCertificates: RepeatedWork {
             as: UUID.self)
     }
 
-    /// Gives its place in the register to a certificate that a copy of the earlier version entered during the upgrade.
+    /// Adds to the register one certificate that an instance of the previous version entered during the upgrade.
     private static func registerOneEntry(
         of chosen: ItemFilter, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws -> Bool {

@@ -6,7 +6,7 @@ import Postgres
 
 /// The keeper of a register issues or activates a certificate, declines a request, or settles which number is the child's (CE-2, CE-3).
 struct WhenKeeperDecides {
-    /// One copy works, so that a certificate is issued before it is activated.
+    /// The consumer. Only one instance is active, so that a certificate is issued before it is activated.
     static let hearing = Hearing(
         queue: "ledger.certificate-commands", exchange: .commands, order: .single, batch: 20,
         [.each(RegisterCertificate.self) { _ = try WhenKeeperDecides(command: $0.event, now: Date()).react(in: $1, $2) }])
@@ -41,7 +41,7 @@ struct WhenKeeperDecides {
         return refusal
     }
 
-    /// Changes nothing when it refuses.
+    /// Applies the command to `stored`, or returns why it is refused and changes nothing.
     private func carryOut(on stored: inout StoredCertificate, today: Day, in transaction: borrowing Transaction) throws
         -> CertificateRefusal?
     {
@@ -81,7 +81,8 @@ struct WhenKeeperDecides {
         return stored.number != nil && command.action != .settle ? .hasOtherNumber : nil
     }
 
-    /// The child's own number, unless he has none, or a disagreement is settled and another child has it too.
+    /// Returns the child's present number;
+    /// nil if there is none, or a conflict is being settled and another child has it.
     private func numberToKeep(of stored: StoredCertificate, in transaction: borrowing Transaction) throws -> String? {
         guard let number = stored.number else { return nil }
         guard command.action == .settle else { return number }

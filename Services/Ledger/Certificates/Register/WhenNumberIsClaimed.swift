@@ -4,8 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Journal and Identity tell of the numbers that they stored, and of those that families type. Every one is kept as a claim, and the
-/// outcome is the same in whatever order they come.
+/// Consumes the certificate numbers that Journal and Identity stored, and those that families type.
+///
+/// Every one is recorded as a claim, and the outcome is the same in whatever order they come.
 enum WhenNumberIsClaimed {
     static let hearing = Hearing(
         queue: "ledger.certificate-claims", batch: 20,
@@ -14,7 +15,8 @@ enum WhenNumberIsClaimed {
             .each(CertificatePrinted.self) { try react(to: $0.event, in: $1, $2, at: Date()) },
         ])
 
-    /// What typing once activated stays active. A number that is typed now waits for the keeper (CE-3).
+    /// Records a typed number. One that typing had activated earlier stays active;
+    /// a new one waits for the keeper (CE-3).
     static func react(to typed: CertificateTyped, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         guard !typed.ended else { return }
         let former = try StoredCertificate.locked(typed.personID, in: transaction)

@@ -27,7 +27,7 @@ struct CertificateTerms: Sendable {
         return try read(register, year, in: transaction)
     }
 
-    /// Without the lock, for pages.
+    /// Reads a register's terms of a year without the lock, for pages.
     static func read(_ register: UUID, _ year: Int, in transaction: borrowing Transaction) throws -> CertificateTerms {
         let terms = try RegisterTerms.years(of: [register], in: transaction)[register]?.first { $0.year == year }
         return try CertificateTerms(
@@ -40,30 +40,31 @@ struct CertificateTerms: Sendable {
         try FundingSums.of(registers: [register], in: transaction)[register]?[year].map { $0.reserved + $0.paid } ?? .zero
     }
 
-    /// Per person-hour; nil where none is set.
+    /// Returns a direction's rate per person-hour; nil where none is set.
     func rate(of direction: String) -> Money? { rates.first { $0.direction == direction }?.perHour }
 
-    /// What can still be reserved under the cap; nil where there is none.
+    /// The money that can still be reserved under the cap; nil without a cap.
     var room: Money? { isNotedAsReached ? .zero : cap.map { max($0 - used, .zero) } }
 
     /// Whether the cap allows a new reserve.
     func allows(_ reserve: Money) -> Bool { room.map { reserve <= $0 } ?? true }
 
-    /// As the balance of a certificate needs them.
+    /// These terms in the form that a certificate's balance is computed from.
     var ofYear: CertificateYearTerms {
         CertificateYearTerms(year: year, nominal: nominal, programmes: programmes, cap: cap, isCapReached: room == .zero, rates: rates)
     }
 
-    /// Call it after money of this register and year was reserved or went back, or after a reserve was refused for the cap. It publishes
-    /// the terms if the cap has been reached, or is no longer.
+    /// Publishes the terms if the cap has been reached, or is no longer.
     ///
-    /// Families are told that the cap is reached when nothing is left, and while less is left than the last refused reserve (SE-05).
+    /// Call it after money of this register and year was reserved or went back, or after a reserve was refused for the
+    /// cap. Families see the cap as reached when nothing is left, and while less is left than the last refused reserve
+    /// (SE-05).
     func review(refused: Money? = nil, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard cap != nil, try noteWhetherCapIsReached(refused: refused, in: transaction) else { return }
         try RegisterTerms.tell(registerID, changesNominals: true, in: transaction, outbox)
     }
 
-    /// - Returns: whether the answer has changed.
+    /// Stores whether the cap is reached, and returns whether that has changed.
     @discardableResult
     func noteWhetherCapIsReached(refused: Money? = nil, in transaction: borrowing Transaction) throws -> Bool {
         let row: SQL = "register_id = \(registerID) and year = \(year)"

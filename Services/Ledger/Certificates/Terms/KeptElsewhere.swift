@@ -4,11 +4,11 @@ import HTTPTypes
 import Postgres
 import Web
 
-/// A school that lies in a municipality is no register: its own forms say who keeps the certificates of its pupils.
+/// The notice, for a school in a municipality, that the municipality keeps its pupils' certificates.
 struct KeptElsewhere: Sendable {
     private let municipality: String?
 
-    /// Nil for a register.
+    /// Returns nil for a school that is its own register.
     init?(_ school: SchoolRecord?, in transaction: borrowing Transaction) throws {
         guard let id = school?.municipalityID else { return nil }
         municipality = try Directory.school(id, in: transaction)?.name
@@ -21,7 +21,7 @@ struct KeptElsewhere: Sendable {
 }
 
 extension Transaction {
-    /// - Throws: a `Problem` for a school that lies in a municipality.
+    /// Throws a conflict `Problem` for a school in a municipality, which keeps no register of its own.
     func requireRegister(_ school: UUID) throws {
         guard try Directory.school(school, in: self)?.municipalityID != nil else { return }
         throw Problem(.conflict, "The municipality keeps the certificates of this school's pupils")

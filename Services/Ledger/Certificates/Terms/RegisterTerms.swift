@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The terms of registers as the other services hear them: all years, the Regulation and whom to ask.
+/// Reads and publishes the terms of registers: all years, the Regulation and the contact for families.
 enum RegisterTerms {
-    /// By register, the oldest year first. A year of which nothing is set is left out.
+    /// Returns each register's terms, the oldest year first. A year with nothing set is left out.
     static func years(of registers: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [CertificateYearTerms]] {
         let rows = try transaction.records(
             """
@@ -33,7 +33,8 @@ enum RegisterTerms {
 
     /// Publishes the terms of a register.
     ///
-    /// - Parameter changesNominals: whether its certificates can pay something else now; `TellCertificates` then tells of each.
+    /// - Parameter changesNominals: whether its certificates can pay other sums now;
+    ///   `TellCertificates` then publishes each.
     static func tell(_ register: UUID, changesNominals: Bool, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         try transaction.execute(
             """
@@ -43,7 +44,7 @@ enum RegisterTerms {
         try outbox.publish(events(where: "g.register_id = \(register)", in: transaction), in: transaction)
     }
 
-    /// A page of all of them, for republishing.
+    /// Returns a page of all registers' published terms, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateTermsChanged] {
         try events(
             where: "g.version > 0 and (\(after)::uuid is null or g.register_id > \(after)::uuid) order by g.register_id limit \(limit)",

@@ -26,7 +26,7 @@ struct RegulationForm {
         .seeOther(Routes.address("/ledger/schools/{school}/certificate-regulation", try await store(visit), query: ["saved": 1]))
     }
 
-    /// - Returns: the register.
+    /// Saves the submitted Regulation, publishes the register's terms, and returns the register's ID.
     func store(_ visit: Visit) async throws -> UUID {
         let register = try visit.uuid("school")
         let (excerpt, contact) = try await visit.formReader().read(Self.inputs.excerpt, Self.inputs.contact)

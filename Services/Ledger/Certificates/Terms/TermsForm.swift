@@ -24,7 +24,7 @@ struct TermsForm {
             "cap", .tr("Cap of all certificates together"), in: Money.zero...Money.mostWritten,
             hint: .tr("A contract that does not fit under it is refused. Leave it empty for no cap.")
         ).optional
-        /// One for each direction.
+        /// The rate per hour, one input for each direction of study.
         let rate = Input.sum("rate-{row}", in: Money(kopecks: 1)...Money(roubles: 10_000)).optional
     }
 

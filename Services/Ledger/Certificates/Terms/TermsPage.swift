@@ -11,7 +11,7 @@ struct TermsPage: Page {
     let title: String
     let section = "certificate-terms"
     let register: String
-    /// Where the reader has several.
+    /// Links to the viewer's registers, if there are several.
     let registers: LinkRow?
     /// Who keeps the certificates of a school that is no register; it then has no forms.
     let keptElsewhere: String?
@@ -19,7 +19,7 @@ struct TermsPage: Page {
     let year: Int
     let years: LinkRow
     let heading: String
-    /// What is reserved and paid, and whether families are told that the cap is reached.
+    /// Sentences on what is reserved and paid, and on whether families see the cap as reached.
     let standing: [String]
     let moneyPath: String
     let address: String

@@ -15,14 +15,14 @@ struct CertificateMoneyPage: Page {
         let reservedText: String
         let paid: Money
         let paidText: String
-        /// Of both together, in percent of the largest row.
+        /// The bar's length: reserved plus paid, in percent of the largest row.
         let bar: Int
     }
 
     struct Cap: Encodable, Sendable, Equatable {
         let amount: Money
         let amountText: String
-        /// What is neither reserved nor paid.
+        /// The part of the cap that is neither reserved nor paid.
         let free: Money
         let freeText: String
         let freeTitle: String
@@ -35,9 +35,9 @@ struct CertificateMoneyPage: Page {
     let title: String
     let section = "certificate-money"
     let register: String
-    /// Where the reader has several.
+    /// Links to the viewer's registers, if there are several.
     let registers: LinkRow?
-    /// Who keeps the certificates of a school that is no register, or why nothing can be reserved.
+    /// A notice of who keeps the certificates of a school that is no register, or of why nothing can be reserved.
     let notice: String?
     let year: Int
     let years: Pager
@@ -48,11 +48,11 @@ struct CertificateMoneyPage: Page {
     let paidText: String
     let months: [Row]
     let organisationsTitle: String
-    /// To the organisations of the whole year, when those of one month are shown.
+    /// The URL of the whole year's organisations, while those of one month are shown.
     let wholeYearPath: String?
     let organisations: [Row]
     let pages: Pager?
-    /// To what the school is paid as an organisation, where it is one.
+    /// The URL of what the school itself is paid as an organisation; nil if it is none.
     let ownRegisterPath: String?
 }
 

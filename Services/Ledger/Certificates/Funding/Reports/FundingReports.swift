@@ -12,7 +12,7 @@ enum FundingReports {
 
     static let rowsOfPage = 50
 
-    /// The rows of the page that is asked for, or of the last one; with the way to its neighbours where there are any.
+    /// Returns the rows of the requested page, or of the last if it is beyond, and a pager if there are several pages.
     static func paged<Row>(_ rows: [Row], for visit: Visit, address: (Int) -> String) -> (rows: [Row], pager: Pager?) {
         let count = max((rows.count + rowsOfPage - 1) / rowsOfPage, 1)
         let number = min(visit.query(page) ?? 1, count)
@@ -22,7 +22,7 @@ enum FundingReports {
         return (Array(rows.dropFirst((number - 1) * rowsOfPage).prefix(rowsOfPage)), count > 1 ? pager : nil)
     }
 
-    /// What organisations and registers are called, also those that have closed.
+    /// Returns the names of organisations and registers by ID, also of closed ones.
     static func names(of ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID: String] {
         var names = Dictionary(try Directory.schools(ids, in: transaction).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
         for closed in ids where names[closed] == nil { names[closed] = try Directory.school(closed, in: transaction)?.name }

@@ -7,24 +7,25 @@ import Postgres
 struct MonthlyRegister: Equatable, Sendable {
     struct Line: Equatable, Sendable {
         let contractID: UUID
-        /// Who pays it.
+        /// The register that pays this line.
         let registerID: UUID
         let programme: String
         /// The contract's first day.
         let from: Day
         let certificate: String
-        /// In percent.
+        /// The share of the month that is delivered, in percent.
         let delivered: Int
         let sum: Money
         let advance: Money
 
-        /// Below zero when more has gone back since the advance than was left to pay.
+        /// The sum left to pay after the advance;
+        /// negative when more has gone back since the advance than was left to pay.
         var due: Money { sum - advance }
     }
 
     static let advancePercent = 80
 
-    /// By payer, programme and certificate.
+    /// The lines, ordered by payer, programme and certificate.
     let lines: [Line]
 
     /// The month's second working day. The days off are Saturdays, Sundays and the holidays of the Labour Code; days that the government
@@ -41,9 +42,11 @@ struct MonthlyRegister: Equatable, Sendable {
         return (0..<14).map { month.first + $0 }.filter(isWorking).dropFirst().first ?? month.first
     }
 
-    /// The last day for the rest: the 10th of the next month.
+    /// Returns the last day for paying what remains after the advance: the 10th of the next month.
     static func paymentDay(of month: Month) -> Day { month.next.first + 9 }
 
+    /// Reads an organisation's lines of a month.
+    ///
     /// The advance is counted from the sum as it stood on its day, so what goes back later changes only what is due.
     ///
     /// - Parameter register: only the lines that this register paid; nil for all of the organisation.

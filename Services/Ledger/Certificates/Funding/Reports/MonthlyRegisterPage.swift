@@ -14,9 +14,9 @@ struct MonthlyRegisterPage: Page {
         let from: Day
         let fromText: String
         let certificate: String
-        /// Where the register has more than one.
+        /// The payer's name; nil when all lines have the same payer.
         let payer: String?
-        /// In percent.
+        /// The share of the month that is delivered, in percent.
         let delivered: Int
         let sum: Money
         let sumText: String
@@ -24,7 +24,7 @@ struct MonthlyRegisterPage: Page {
         let advanceText: String
         let due: Money
         let dueText: String
-        /// What its parents have not paid for this month; only for the organisation.
+        /// What the contract's parents have not paid for this month; shown only to the organisation.
         let parentsOweText: String?
     }
 
@@ -60,19 +60,19 @@ struct MonthlyRegisterPage: Page {
     let paymentDay: Day
     let paymentDayText: String
     let totals: [Total]
-    /// Only for the organisation, and where parents pay.
+    /// The parents' totals; shown only to the organisation, and only where parents pay.
     let parents: Parents?
-    /// To the organisation's applications and contracts, for a reader who has them in his menu.
+    /// Links to the organisation's applications and contracts, for a viewer whose menu has them.
     let tabs: LinkRow?
     let lines: [Line]
     let pages: Pager?
     let sheetPath: String
-    /// To the payer's totals; nil for the organisation.
+    /// The URL of the payer's totals; nil for the organisation.
     let backPath: String?
 }
 
 extension MonthlyRegisterPage {
-    /// Who reads: the route's `school` is the payer, or the organisation itself.
+    /// Who views the page: the route's `school` is the payer, or the organisation itself.
     enum Reader: Sendable {
         case payer, organisation
     }
@@ -166,7 +166,7 @@ extension MonthlyRegisterPage {
             ])
     }
 
-    /// All its lines as a file for an office program.
+    /// Returns all the register's lines as an XLSX file.
     static func sheet(_ reader: Reader, for visit: Visit, _ database: Database) async throws -> Answer {
         let read = try await database.read { try Reading(reader, visit, in: $0) }
         let title = visit.tr("Register of contracts")

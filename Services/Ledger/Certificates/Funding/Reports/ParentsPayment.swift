@@ -9,8 +9,9 @@ struct ParentsPayment: Equatable, Sendable {
     /// What the account had no money for.
     let owed: Money
 
-    /// By contract; without those whose parents have nothing to pay for this month. One that parents pay alone is among them, though it
-    /// is in no register.
+    /// Returns the parents' payments of a month by contract, leaving out those with nothing to pay.
+    ///
+    /// A contract that parents pay alone is included, though it is in no register.
     static func of(organisation: UUID, in month: Month, _ transaction: borrowing Transaction) throws -> [UUID: ParentsPayment] {
         let contracts = try transaction.rows(
             "select contract_id from funding_month where organisation_id = \(organisation) and month = \(month.first) and parents > 0",
