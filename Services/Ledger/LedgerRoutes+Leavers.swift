@@ -3,7 +3,7 @@ import Postgres
 import Web
 
 extension LedgerRoutes {
-    /// What is left when pupils go, and the books that a school takes away (BY-04, MV-13, EX-3).
+    /// Adds the routes for settling leavers' accounts and for exporting a school's books (BY-04, MV-13, EX-3).
     func addLeaversAndExport(to book: inout RouteBook) {
         let (database, school) = (database, RouteSubject.school(parameter: "school"))
         let (settle, export) = (SettleLeaver(database: database, outbox: outbox), ExportBooks(database: database))

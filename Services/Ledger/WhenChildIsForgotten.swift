@@ -4,7 +4,9 @@ import Foundation
 import Messaging
 import Postgres
 
-/// A certificate ends when its child is forgotten. Its number and its money stay in the books; its last day, which tells his birthday, goes.
+/// Ends a certificate when its child's data is erased.
+///
+/// Its number and its money stay in the books; its last day, which reveals the birthday, is erased.
 enum WhenChildIsForgotten {
     static let hearing = Hearing(
         queue: "ledger.erasures", [.each(PersonErased.self) { try react(to: $0.event.personID, in: $1, $2, at: Date()) }])

@@ -17,7 +17,7 @@ enum CheckDigits {
         hasKey(account, prefix: division(of: bic)) && (!account.hasPrefix("30101") || account.suffix(3) == bic.suffix(3))
     }
 
-    /// Its divisions have no correspondent account.
+    /// Whether a BIC is that of a division of the Bank of Russia, which has no correspondent account.
     static func isBankOfRussia(_ bic: String) -> Bool { ["000", "001", "002"].contains(bic.suffix(3)) }
 
     private static func division(of bic: String) -> String { "0" + bic.dropFirst(4).prefix(2) }

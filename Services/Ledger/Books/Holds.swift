@@ -2,19 +2,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What is set aside of a balance, by what it is for. Nothing else is ever held.
+/// The parts of an account's balance that are on hold, by purpose. There are no other kinds of hold.
 struct Holds: Equatable {
-    /// The family has asked for it: it will be paid out (BY-04).
+    /// The money that the family has asked to be paid out (BY-04).
     var cashOuts: Money = .zero
-    /// On its way back to the card that it came from (AC-02).
+    /// The money being refunded to the bank card that it came from (AC-02).
     var cardReturns: Money = .zero
-    /// For a lunch while a till has no connection. The child can spend it, so it is free.
+    /// The money reserved for a lunch while a point of sale is offline. The child can spend it, so it counts as free.
     var allowances: Money = .zero
 
     /// What is on its way out of the account: nobody can spend it.
     var leaving: Money { cashOuts + cardReturns }
 
-    /// The sums of an account `m` that are leaving it; asked only where something is held at all.
+    /// SQL for the pending cash-outs of account `m`, and below its card refunds; queried only if it holds anything.
     static let cashOutsOfAccount: SQL = """
         case when m.held > 0
             then coalesce((select c.amount from cash_out c where c.account_id = m.id and c.state = 'asked'), 0) else 0 end
@@ -27,7 +27,7 @@ struct Holds: Equatable {
 }
 
 extension Transaction {
-    /// What is leaving each of these accounts; of those alone from which something is.
+    /// Returns each account's sum of pending cash-outs and card refunds; accounts that hold nothing are left out.
     func leaving(_ accounts: [UUID]) throws -> [UUID: Money] {
         let rows: [(UUID, Money, Money)] = try rows(
             """

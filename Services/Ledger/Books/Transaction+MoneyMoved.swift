@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 extension Transaction {
-    /// Says what moved on a child's account; the others hear by ``tell(_:_:at:)`` how it stands.
+    /// Publishes `MoneyMoved` for a movement on a child's account; ``tell(_:_:at:)`` publishes the account's state.
     func say(_ kind: MovementKind, _ movement: UUID, of child: UUID, _ amount: Money, by: UUID?, _ outbox: Outbox, at now: Date) throws {
         guard let account = try account(of: child, at: now) else { return }
         try outbox.publish(

@@ -1,5 +1,5 @@
 extension VerifyBooks {
-    /// What holds for the budget's part of meals (SM-3, SM-5, SM-12).
+    /// The invariants of the budget's part of meals (SM-3, SM-5, SM-12).
     static let claimsOfBudget: [Claim] = [
         Claim(
             text: "what categories paid or got back in a movement is what it moved on the budget's account",

@@ -1,39 +1,41 @@
 import Foundation
 import Kernel
 
-/// Asks the acquirer for one refund, as often as it takes to know what became of it.
+/// Requests one refund from the acquirer; it is run repeatedly until the outcome is known.
 ///
-/// Any 4xx says that this question changed nothing. An earlier one whose answer was lost may have been heard all the same, and a
-/// key is remembered for a day only: so where one was asked before, the acquirer's own list of the payment's refunds decides.
+/// Any 4xx says that this request changed nothing. An earlier one whose answer was lost may have been carried out all
+/// the same, and an idempotency key is remembered for a day only: so after an earlier request, the acquirer's own list
+/// of the payment's refunds decides.
 struct AskAcquirerForRefund: Sendable {
     enum Answer: Equatable, Sendable {
         case told(AcquirerRefund)
-        /// It was not made and will not be, and why.
+        /// The refund was not made and will not be, with the reason.
         case notMade(AcquirerFailure)
     }
 
     let acquirer: any Acquirer
-    /// The acquirer's name of the payment.
+    /// The acquirer's ID of the payment.
     let payment: String
     let amount: Money
     let reason: String
     let receipt: CardReceipt?
     let key: UUID
-    /// When it was asked for first; a refund that is older is another one.
+    /// When the refund was first requested; an older refund is another one.
     let since: Date
-    /// How often it was asked for before.
+    /// How many times the refund was requested before.
     let asks: Int
-    /// The acquirer's names of the payment's other refunds.
+    /// The acquirer's IDs of the payment's other refunds.
     var others: Set<String> = []
-    /// Whether all of the payment goes back: then a second refund is refused whatever its key, and it can be asked for at any time.
+    /// Whether the whole payment is refunded.
+    /// A second refund is then refused whatever its key, so retries are always safe.
     var isWhole: Bool = false
 
     /// How far the acquirer's clock may be behind ours.
     private static let clocks: TimeInterval = 600
-    /// After so many seconds a question whose answer never came is heard no more.
+    /// The seconds after which an unanswered request can no longer reach the acquirer.
     private static let longestWay: TimeInterval = 12
 
-    /// - Throws: ``AcquirerFailure`` while it is not known.
+    /// Requests the refund and returns its outcome; throws ``AcquirerFailure`` while the outcome is unknown.
     func run(at now: Date) async throws(AcquirerFailure) -> Answer {
         guard isWhole || now.timeIntervalSince(since) <= CardRules.keyLives else {
             return try await look(orElse: .refused(code: "no_answer", "no refund of the payment was made"), isLate: true)
@@ -46,8 +48,9 @@ struct AskAcquirerForRefund: Sendable {
         }
     }
 
-    /// Finds it among the refunds of the payment.
-    /// - Parameter isLate: nobody has asked for it lately.
+    /// Looks for the refund in the acquirer's list for the payment, and returns `.notMade(failure)` if it is not there.
+    ///
+    /// - Parameter isLate: no request was sent lately, so none can still be on its way.
     func look(orElse failure: AcquirerFailure, isLate: Bool = false) async throws(AcquirerFailure) -> Answer {
         // Another shop's list is empty too: only whoever knows the payment can say that nothing of it went back.
         _ = try await acquirer.payment(payment)

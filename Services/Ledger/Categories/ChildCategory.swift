@@ -5,24 +5,25 @@ import Kernel
 import Postgres
 import Web
 
-/// A category that a child has today or will have, as his family reads it (AC-08).
+/// A free-meal category that a child has today or will have, as the family sees it (AC-08).
 struct ChildCategory: Encodable, Sendable, Equatable {
     let title: String
-    /// «Завтрак, обед: бюджет платит до 71,09 ₽ в день».
+    /// What the budget pays, in words: «Завтрак, обед: бюджет платит до 71,09 ₽ в день».
     let pays: String
-    /// Nil for a category without a beginning ahead and without an end.
+    /// The first and last day in words; nil for a category that has begun and has no end.
     let term: String?
     let rate: Money
     let validUntil: Day?
-    /// Whether its last day is near enough to bring a new document.
+    /// Whether the entitlement ends soon enough that the family should hand in a new document.
     let endsSoon: Bool
 
-    /// Those of these accounts' children, however many they are, in two statements.
+    /// Returns the categories of these accounts' children, by child, in two statements.
     ///
     /// - Parameters:
-    ///   - titled: the children whose grounds the reader may know; of others he reads only what the budget pays.
-    ///   - represented: those whose parent he is. Nobody else reads of compensation at home: it tells of illness, and would lead the
-    ///     accountant from a name on its list to this account.
+    ///   - titled: the children whose grounds the viewer may know;
+    ///     of others only what the budget pays is shown.
+    ///   - represented: the viewer's own children. Nobody else sees compensation at home:
+    ///     it reveals illness, and would lead the accountant from a name on its list to this account.
     static func of(
         _ accounts: [Account], titled: [UUID], represented: [UUID], _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> [UUID: [ChildCategory]] {

@@ -28,7 +28,7 @@ enum KnownCategories {
             """)
     }
 
-    /// A deleted document is kept without its child.
+    /// Stores a child's entitlement to a category. A deleted one is stored without its child.
     static func remember(_ heard: Received<MealEntitlementChanged>, in transaction: borrowing Transaction) throws {
         let one = heard.event
         try transaction.execute(

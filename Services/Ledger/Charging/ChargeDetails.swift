@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a command says of its meal, as `decide_charges` reads it.
+/// The meal details of a charge command, in the JSON that the SQL function `decide_charges` reads.
 struct ChargeDetails: Codable, Sendable {
     let mealDay: Day?
     let portions: [SoldPortions]?
@@ -20,7 +20,7 @@ struct ChargeDetails: Codable, Sendable {
 extension Charge {
     var storedPortions: JSON<[SoldPortions]>? { portions.map { JSON($0) } }
 
-    /// Whether its benefit names only portions that its amount holds, and each meal once.
+    /// Whether the charge's benefit is valid: its portions fit within the amount, and each meal is named once.
     var hasPossibleBenefit: Bool {
         guard let portions = benefit?.portions else { return true }
         let sums = portions.map(\.price) + portions.flatMap(\.covers).map(\.rate)
@@ -43,13 +43,13 @@ struct BudgetShare: Codable, Sendable {
     var part: BudgetPart { BudgetPart(categoryID: categoryID, meal: meal, amount: amount) }
 }
 
-/// What the books say of a charge or of its way back, beside its amount.
+/// How a charge or its reversal or refund is booked, besides its amount.
 struct Booking: Equatable {
-    /// The first day of its accounting month.
+    /// The first day of the accounting month.
     var month: Day?
-    /// Nil where the budget has no part in it.
+    /// The budget's parts by category and meal; nil where it has none.
     var budget: [BudgetPart]?
-    /// Nil where subsidies paid nothing.
+    /// The part paid by subsidies; nil where they paid nothing.
     var subsidised: Money?
 }
 

@@ -2,9 +2,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Cash that a desk took, with its reversal if there is one (AC-04).
+/// A receipt for cash paid in at a cash desk, with its reversal if there is one (AC-04).
 struct DeskReceipt: Sendable, Equatable {
-    /// Of the top-up.
+    /// The ID of the top-up.
     let id: UUID
     let school: UUID
     let zone: SchoolZone
@@ -14,11 +14,11 @@ struct DeskReceipt: Sendable, Equatable {
     let pupilCode: String
     let amount: Money
     let takenAt: Date
-    /// The number at this desk of whoever took it: Ledger keeps no names (D-05).
+    /// The cashier's number at this desk; Ledger stores no names (D-05).
     let keeper: Int?
     let reversedAt: Date?
 
-    /// Nil when the desk of this school has not taken it.
+    /// Returns a top-up's receipt; nil unless this school's desk took it.
     static func of(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> DeskReceipt? {
         try found("b.school_id = \(school) and t.id = \(id)", in: tx).first
     }
@@ -54,7 +54,7 @@ struct DeskReceipt: Sendable, Equatable {
             """, as: Int.self, Money.self) ?? (0, .zero)
     }
 
-    /// The condition on a receipt of the books `b`.
+    /// Returns the SQL condition that a receipt was taken on a day, in the time zone of `school_books b`.
     private static func taken(on day: Day) -> SQL {
         """
         taken_at >= (\(day)::date::timestamp at time zone b.time_zone)

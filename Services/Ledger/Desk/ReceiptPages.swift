@@ -18,9 +18,9 @@ struct ReceiptPage: Page {
     let takenBy: String
     /// When it was reversed, in a sentence.
     let reversed: String?
-    /// Nil when it cannot be reversed.
+    /// The dialog that reverses the receipt; nil when it cannot be reversed.
     let reverse: Confirmation?
-    /// Why it cannot be reversed.
+    /// Why the receipt cannot be reversed.
     let obstacle: String?
     /// Why a reversal has just been refused.
     let alarm: String?
@@ -79,7 +79,7 @@ struct ReceiptsPage: Page {
     let section = "desk"
     let search: Field
     let dayField: Field
-    /// How many were written on the day that is asked for, and for how much.
+    /// The count and sum of the requested day's receipts, in words.
     let total: String?
     let pages: Pager?
     let rows: [Row]

@@ -23,7 +23,7 @@ struct ReverseCash {
     let school: UUID
     let by: UUID
 
-    /// Reversing a receipt again changes nothing.
+    /// Posts the reversal; a repeat changes nothing.
     ///
     /// - Throws: `Refused`.
     func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {

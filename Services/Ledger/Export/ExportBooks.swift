@@ -12,7 +12,7 @@ import Web
 struct ExportBooks {
     let database: Database
 
-    /// The entries of so many accounts are in memory at once.
+    /// How many accounts' entries are held in memory at once.
     private static let accountsAtOnce = 50
 
     func answer(_ visit: Visit) async throws -> Answer {
@@ -127,7 +127,7 @@ struct ExportBooks {
 
     private static func word(_ stored: String) -> String { words[stored] ?? stored }
 
-    /// The files are in the language of the school's books.
+    /// The Russian words for stored codes, as the files are in the language of the school's books.
     private static let words: [String: String] = [
         "charge": "списание", "reversal": "отмена списания", "refund": "возврат на счёт", "topUp": "пополнение",
         "return": "отмена пополнения", "familyTransfer": "перевод в семье", "payout": "выплата", "accrual": "начисление дотации",

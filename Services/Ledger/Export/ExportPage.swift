@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the accountant takes a school's books away, a year at a time (EX-3).
+/// The page where the accountant exports a school's books, a year at a time (EX-3).
 struct ExportPage: Page {
     struct Year: Encodable, Sendable, Equatable {
         let title: String
@@ -13,7 +13,7 @@ struct ExportPage: Page {
 
     struct School: Encodable, Sendable, Equatable {
         let name: String
-        /// The running one first.
+        /// The school years, the current one first.
         let years: [Year]
     }
 

@@ -11,7 +11,7 @@ struct WatchStandbys: RepeatedWork {
     let logger: Logger
     var pause: Duration { .seconds(60) }
 
-    /// For `check` and `/ready`; the service works all the same.
+    /// Returns the non-vital check of the standbys, for the `check` command and `/ready`.
     static func check(_ database: Database) -> ReadinessCheck {
         ReadinessCheck("standby", isVital: false) {
             let standbys = try await database.read { try Standbys.read(in: $0) }

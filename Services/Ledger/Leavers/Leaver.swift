@@ -13,12 +13,12 @@ struct Leaver: Sendable, Equatable {
     let balance: Money
     /// Unpaid months of contracts of supplementary education, which a closed account does not pay.
     let owed: Money
-    /// Whether a request of the family for the money waits.
+    /// Whether the family has a pending request for a payout.
     let isAsked: Bool
     var lastClass: ClassName?
     var lastDay: Day?
 
-    /// Those with money, a debt or something owed: the last to leave first, then by class and number.
+    /// Returns the leavers with money, a debt or unpaid months: the last to leave first, then by class and number.
     ///
     /// - Parameter child: whose account is listed even if it is settled.
     static func all(of schools: [UUID], with child: UUID? = nil, in tx: borrowing Transaction) throws -> [Leaver] {
@@ -56,7 +56,7 @@ struct Leaver: Sendable, Equatable {
 
     private var order: (Int, ClassName, String) { (-(lastDay?.daysSince1970 ?? 0), lastClass ?? ClassName(grade: 99, letter: ""), number) }
 
-    /// The open accounts at his school of children with whom he shares a legal representative.
+    /// Returns the open accounts, at the same school, of the children who share a legal representative with this one.
     static func siblings(of account: Account, at now: Date, in tx: borrowing Transaction) throws -> [Account] {
         let adults = try Directory.everybodyLetIn(to: [account.personID], in: tx)
         let represented = try tx.rows(
@@ -76,7 +76,7 @@ struct LeaverTotals: Encodable, Sendable, Equatable {
     var debtors: Int = 0
     var debt: Money = .zero
 
-    /// Nil when there is nothing to settle.
+    /// Describes the totals in a sentence or two; nil when there is nothing to settle.
     func words(_ visit: Visit) -> String? {
         let sentences = [
             accounts == 0

@@ -12,7 +12,7 @@ struct LeaversPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let accountNumber: String
         let pupilCode: String
-        /// His last class and day.
+        /// The pupil's last class and last day at school.
         let left: String
         let balance: Money
         let balanceText: String
@@ -22,7 +22,7 @@ struct LeaversPage: Page {
         let address: String
     }
 
-    /// One way to settle an account.
+    /// The form for one way to settle an account.
     struct Way: Encodable, Sendable {
         let address: String
         let id: UUID
@@ -33,7 +33,7 @@ struct LeaversPage: Page {
     struct Chosen: Encodable, Sendable {
         let account: Row
         let code: String
-        /// What of the balance cannot be given away.
+        /// A sentence on the part of the balance that is on hold and cannot be paid out.
         let held: String?
         let payout: Way?
         let transfer: Way?

@@ -5,8 +5,9 @@ import Messaging
 import Postgres
 import Web
 
-/// The accountant settles a leaver's account for a family that comes to her: she pays it out, moves it to a sibling, or takes its debt
-/// (BY-04). The movements are the ones that a family's own forms and the cash desk make.
+/// Handles the accountant's forms for a leaver's account: payout, transfer to a sibling, or paying off a debt (BY-04).
+///
+/// The movements are the ones that a family's own forms and the cash desk make.
 struct SettleLeaver {
     struct Payout: Inputs {
         let token = FormKey.token

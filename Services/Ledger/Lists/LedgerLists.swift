@@ -1,6 +1,6 @@
 import Tables
 
-/// What the columns of the lists that Ledger takes are called, by us and by schools, banks and terminals.
+/// The tables that Ledger imports, with the headings that we, schools, banks and terminals give their columns.
 enum LedgerLists {
     static let subsidies = TableKind(
         "subsidies",
@@ -34,7 +34,7 @@ enum LedgerLists {
             .init("works_as", "учимся как", "как учимся", "день недели", value: .word(weekdays)),
             .init("name", "название", "причина"),
         ])
-    /// The column by which the rows of a statement are known from a register's, also after they were kept for a preview.
+    /// The column that tells a bank statement's rows from a settlement file's, also once stored for a preview.
     static let statementNumberKey = "statement_number"
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
     static let register = TableKind(
@@ -49,6 +49,6 @@ enum LedgerLists {
 }
 
 extension LostZeros {
-    /// The number of an account has ten digits; a spreadsheet that takes it for a quantity leaves fewer.
+    /// Restores the leading zeros of a ten-digit account number that a spreadsheet has dropped.
     static func account(_ written: String) -> String { candidates(written).last ?? written }
 }

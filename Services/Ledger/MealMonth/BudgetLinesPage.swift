@@ -7,7 +7,7 @@ import Web
 struct BudgetLinesPage: Page {
     struct Line: Encodable, Sendable, Equatable {
         let account: String
-        /// For each sum of a day, its days: «71,09 ₽: 1, 2, 5».
+        /// The days grouped by their sum, a line for each: «71,09 ₽: 1, 2, 5».
         let days: [String]
         let childDays: Int
         let amount: Money

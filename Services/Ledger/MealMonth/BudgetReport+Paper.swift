@@ -7,13 +7,13 @@ import Spreadsheet
 import Web
 
 extension BudgetReport {
-    /// Of the school and month that a request names.
+    /// Reads the report for the school and month that a request names.
     static func asked(in visit: Visit, _ database: Database) async throws -> BudgetReport {
         let (school, month) = (try visit.uuid("school"), visit.mealMonth)
         return try await database.read { try BudgetReport(of: school, month: month, in: $0) }
     }
 
-    /// «Исправления закрытых месяцев: ноябрь 2026».
+    /// Returns the heading of the corrections: «Исправления закрытых месяцев: ноябрь 2026».
     func titleOfCorrections(_ visit: Visit) -> String {
         let months = Set(corrections.map { Month(of: $0.day).first }).sorted().map { visit.monthWithYear(Month(of: $0)) }
         return "\(visit.tr("Corrections of closed months")): \(months.joined(separator: ", "))"
@@ -68,13 +68,13 @@ extension BudgetReport {
 }
 
 extension Visit {
-    /// The month of meals that the query names, and not a future one; else the last that is over.
+    /// The month that the query names, at most the current one; by default the previous month.
     var mealMonth: Month { query(MealMonthForms.month).map { min($0, Month(of: today)) } ?? Month(of: today).previous }
 
-    /// `октябрь 2026`.
+    /// Formats a month with its year: `октябрь 2026`.
     func monthWithYear(_ month: Month) -> String { "\(format.month(month.first)) \(month.year)" }
 
-    /// The way to the months before and after.
+    /// Returns the pager to the previous and next month.
     func mealMonths(around month: Month, address: (Month) -> String) -> Pager {
         Pager(
             tr("Month"), monthTitle(month), before: month.previous.year >= 2000 ? address(month.previous) : nil, tr("Earlier"),

@@ -20,7 +20,7 @@ struct BudgetReport: Sendable, Equatable {
         let day: Day
         let grades: Grades
         let amount: Money
-        /// 1 where it makes the day a дето-день, −1 where it takes back one of a closed month, else 0 (SM-4).
+        /// The change in child-days: 1 for a new one, −1 where one of a closed month is taken back, else 0 (SM-4).
         let childDays: Int
     }
 
@@ -45,7 +45,7 @@ struct BudgetReport: Sendable, Equatable {
 
     struct Row: Sendable, Equatable {
         let category: UUID
-        /// Nil for a moment, while a new category has not been heard of.
+        /// The category's title and budget; nil until the event of a new category has arrived.
         let named: MonthWording.Category?
         let grades: Grades
         let figures: Figures
@@ -57,13 +57,13 @@ struct BudgetReport: Sendable, Equatable {
     let wording: MonthWording
     let entries: [Entry]
 
-    /// Of the month's own days.
+    /// The entries for the month's own days.
     var own: [Entry] { entries.filter { $0.day >= month.first } }
-    /// Of days of closed months.
+    /// The entries that correct days of closed months.
     var corrections: [Entry] { entries.filter { $0.day < month.first } }
     var total: Money { entries.map(\.amount).total }
 
-    /// By the category's title, then by grades.
+    /// Groups entries into rows, ordered by the category's title and then by grades.
     func rows(of entries: [Entry]) -> [Row] {
         Dictionary(grouping: entries, by: \.category).flatMap { category, entries in
             Dictionary(grouping: entries, by: \.grades).map { grades, entries in

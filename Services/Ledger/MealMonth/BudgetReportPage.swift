@@ -40,7 +40,7 @@ struct BudgetReportPage: Page {
     let signers: MealSigners
     let pdf: String
     let xlsx: String
-    /// Canteen's fragment: whether its sales agree.
+    /// The URL of Canteen's fragment that says whether its sales agree with the books.
     let agreement: String
     let back: String
 }

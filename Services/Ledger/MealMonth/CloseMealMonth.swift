@@ -18,14 +18,15 @@ struct CloseMealMonth {
         case noBooks
         case notOver
         case noSigners
-        /// The total is this one now.
+        /// The month's total differs from the expected one, and is now this.
         case changed(Money)
     }
 
-    /// A rate whose year was mistyped does not make hundreds of empty months.
+    /// How far back closing reaches, so that a rate with a mistyped year does not make hundreds of empty months.
     private static let mostDaysBack = 5 * 366
 
-    /// Closing what is closed changes nothing.
+    /// Closes the months; closing a closed one changes nothing.
+    ///
     /// - Throws: `Refused`.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         guard

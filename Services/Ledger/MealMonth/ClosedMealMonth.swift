@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The words on a month's papers that could change after its closing.
+/// The names on a month's documents, stored at its closing because they could change later.
 struct MonthWording: Codable, Sendable, Equatable {
     struct Category: Codable, Sendable, Equatable {
         let id: UUID
@@ -18,7 +18,7 @@ struct MonthWording: Codable, Sendable, Equatable {
 }
 
 extension MonthWording {
-    /// As they are today.
+    /// Reads the school's current name, signers and categories.
     init(of school: UUID, in transaction: borrowing Transaction) throws {
         self.school = try Directory.school(school, in: transaction)?.name ?? ""
         signers = try transaction.signers(of: school)
@@ -31,7 +31,7 @@ extension MonthWording {
 /// A month to which nothing is added any more (SM-12).
 struct ClosedMealMonth: Sendable, Equatable {
     let closedAt: Date
-    /// In the school's zone.
+    /// The day of closing in the school's time zone.
     let closedOn: Day
     let wording: MonthWording
 
@@ -39,7 +39,9 @@ struct ClosedMealMonth: Sendable, Equatable {
 }
 
 extension Transaction {
-    /// Nil while the month is open. A month before the school's first meal was closed with the first one that had any.
+    /// Returns a month's closing; nil while it is open.
+    ///
+    /// A month before the school's first meal was closed with the first one that had any.
     func closedMealMonth(_ month: Month, of school: UUID) throws -> ClosedMealMonth? {
         guard
             let (closedAt, kept) = try first(

@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// Where the accountant's month begins: its sums, its steps with their state, and all its papers.
+/// The accountant's page of a month of meals: its sums, its steps with their state, and all its documents.
 struct MealMonthPage: Page {
     struct Sum: Encodable, Sendable, Equatable {
         let amount: Money
         let text: String
-        /// The paper that has its lines.
+        /// The URL of the document with this sum's lines.
         let address: String
     }
 
@@ -22,11 +22,11 @@ struct MealMonthPage: Page {
         let xlsx: String
     }
 
-    /// Why the month cannot be closed, or the question before it is.
+    /// Why the month cannot be closed, or the confirmation asked before closing it.
     struct Closing: Encodable, Sendable, Equatable {
         let obstacle: String?
         let question: String
-        /// Where earlier months are closed with it.
+        /// The warning that earlier months are closed with this one; nil if none is open.
         let earlier: String?
     }
 
@@ -41,20 +41,20 @@ struct MealMonthPage: Page {
     let kopecks: Int64
     let total: Sum
     let budget: Sum
-    /// Parents and subsidies.
+    /// The sum paid by parents and subsidies.
     let families: Sum
-    /// When; nil while the month is open.
+    /// A sentence on when the month was closed; nil while it is open.
     let closed: String?
-    /// Canteen's steps: the page, and the fragment that stands for it.
+    /// The URL of Canteen's page of checks; `canteenSteps` is that of its fragment on this page.
     let checks: String
     let canteenSteps: String
-    /// Requests for a refund of this month's sales that nobody has decided.
+    /// A sentence on the undecided requests to refund this month's sales.
     let waitingRefunds: String?
     let signers: MealSigners
     let isSigned: Bool
     let signerFields: [Field]
     let isSigningOpen: Bool
-    /// Nil for a reader who does not close, and for a closed month.
+    /// The closing step; nil for a viewer who may not close, and for a closed month.
     let closing: Closing?
     let refusal: String?
     let documents: [Document]
@@ -180,7 +180,7 @@ extension MealMonthPage {
         ]
     }
 
-    /// To the month of the reader's first school.
+    /// Redirects to the month page of the viewer's first school.
     static func lead(_ visit: Visit, _ database: Database) async throws -> Answer {
         let schools = try await database.read { try Directory.schools(of: visit.viewer, .seeMealMonth, in: $0) }
         guard let first = schools.first else { throw Problem.notFound }

@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// The accountant's month and the municipality's report (SM-7, SM-12).
+/// The routes of the accountant's month and the municipality's report (SM-7, SM-12).
 struct MealMonthRoutes {
     let database: Database
     let outbox: Outbox

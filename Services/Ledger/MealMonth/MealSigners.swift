@@ -2,12 +2,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who signs a school's papers of meals (SM-7). The accountant types them, for Ledger hears no names; empty until she has.
+/// The signers of a school's meal documents (SM-7). Empty until the accountant types them, as Ledger gets no names.
 struct MealSigners: Codable, Sendable, Equatable {
     var head: String = ""
     var chiefAccountant: String = ""
     var author: String = ""
-    /// The author's.
+    /// The author's telephone number.
     var telephone: String = ""
 
     var isComplete: Bool { ![head, chiefAccountant, author, telephone].contains("") }
@@ -24,7 +24,7 @@ struct MealSigners: Codable, Sendable, Equatable {
 }
 
 extension Transaction {
-    /// Who signs from now on.
+    /// Returns a school's current signers; empty names if none are entered.
     func signers(of school: UUID) throws -> MealSigners {
         let typed = try record("select head, chief_accountant, author, telephone from meal_signers where school_id = \(school)") { row in
             try MealSigners(

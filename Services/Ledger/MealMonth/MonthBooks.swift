@@ -11,7 +11,7 @@ struct MonthBooks: Sendable {
 
     static let columns: SQL = "school_id, supplier_id, time_zone"
 
-    /// Nil for a school that has no books yet.
+    /// Returns a school's books; nil if it has none yet.
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> MonthBooks? {
         try transaction.record("select \(columns) from school_books where school_id = \(school)", as: MonthBooks.self)
     }
@@ -23,9 +23,9 @@ struct MonthBooks: Sendable {
         ).map(Month.init(of:))
     }
 
-    /// What each payer was booked for each day. A day whose movements cancel each other is there with nothing.
+    /// Returns what each payer was booked for each day; zero for a day whose movements cancel each other.
     ///
-    /// - Parameter until: before which a movement was made; nil counts all.
+    /// - Parameter until: counts only movements made before this time; nil counts all.
     func sums(of month: Month, until: Date? = nil, in transaction: borrowing Transaction) throws -> [MealMonthSum] {
         try transaction.records(
             """

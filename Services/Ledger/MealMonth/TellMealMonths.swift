@@ -6,7 +6,9 @@ import Messaging
 import Postgres
 import Service
 
-/// Publishes the sums of each open month to which something was added, and once more when it is over. Canteen holds its sales against them.
+/// A job that publishes the sums of each open month that has changed, and once more when the month is over.
+///
+/// Canteen compares its sales with them.
 struct TellMealMonths: RepeatedWork {
     static let name = "meal months"
 
@@ -15,14 +17,14 @@ struct TellMealMonths: RepeatedWork {
     let logger: Logger
     var pause: Duration { .seconds(180) }
 
-    /// What is being posted at this moment is counted the next time.
+    /// How far the sums lag behind now, so that movements being posted at this moment are counted next time.
     private static let lag: TimeInterval = 10
-    /// A movement that took this long to commit is still found.
+    /// How far a run looks back before the last one, so that a movement that was slow to commit is still found.
     private static let overlap: TimeInterval = 60
 
     func round() async throws -> Int { try await tell(at: Date()) }
 
-    /// - Returns: of how many months new sums were published.
+    /// Publishes the months whose sums are new, and returns how many.
     func tell(at now: Date) async throws -> Int {
         let until = Date(timeIntervalSince1970: (now.timeIntervalSince1970 - Self.lag).rounded(.down))
         let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
@@ -47,9 +49,7 @@ struct TellMealMonths: RepeatedWork {
         return Set(changed + ended).sorted().map(Month.init(of:)).filter { $0 >= (firstOpen ?? $0) }
     }
 
-    /// Keeps a month's sums, and publishes them if they are news.
-    ///
-    /// - Returns: whether they were.
+    /// Stores a month's sums, publishes them if they or the month's state changed, and returns whether it did.
     @discardableResult
     static func tell(
         _ month: Month, of books: MonthBooks, sums: [MealMonthSum], until: Date, isClosed: Bool = false,
@@ -73,7 +73,7 @@ struct TellMealMonths: RepeatedWork {
         return true
     }
 
-    /// A page of all, for republishing.
+    /// Returns a page of all published months, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MealMonthChanged] {
         try states(where: "\(after)::uuid is null or t.id > \(after)::uuid order by t.id limit \(limit)", in: transaction)
     }

@@ -5,7 +5,7 @@ import Web
 struct AccountSearch: Sendable {
     static let input = Input.line("code", .tr("Account number or pupil code"), maximumLength: 40).assisted(type: "search").optional
 
-    /// Nil where nothing is looked for.
+    /// The typed number or code, without spaces; nil without a search.
     let code: String?
 
     init(for visit: Visit) { code = visit.query(Self.input)?.filter { !$0.isWhitespace } }
@@ -15,7 +15,7 @@ struct AccountSearch: Sendable {
         code.map { $0.groupedDigits == number || RussianTyping.latinSpellings(of: $0).contains(pupilCode) } ?? true
     }
 
-    /// The field, which says so when nothing was found.
+    /// Renders the search field, with an error when nothing was found.
     func field(hasFound: Bool, _ visit: Visit) -> Field {
         let errors =
             code == nil || hasFound ? FieldErrors() : FieldErrors(Self.input, visit.tr("This list has nothing of such an account."))

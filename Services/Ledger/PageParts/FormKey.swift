@@ -3,20 +3,22 @@ import Kernel
 import Postgres
 import Web
 
-/// The key of what a form does: it follows from the school and the form's token, so no form names what is another school's, or what the
-/// books will post by a rule.
+/// The kinds of record that forms create, with their idempotency keys.
+///
+/// A key is derived from the school and the form's token, so no form can name another school's record,
+/// or a movement that the books will post by a rule.
 enum FormKey {
     case transfer, refund, cashOut, subsidy, cardPayment, cardRefund, service, subscription
 
     /// The hidden field that is made with a form, so that the form counts once however often it is sent.
     static let token = Input.identifier("id").optional
 
-    /// The same for every kind: one token does one thing.
+    /// Returns the key for a form's token at a school. It is the same for every kind, so one token does one thing.
     static func derived(from form: Form, at school: UUID, _ now: Date) -> UUID {
         form.newID("movement", of: school, token: token.name, at: now)
     }
 
-    /// Of a form about a child.
+    /// Returns the key of a form about a child.
     func of(_ form: Form, child: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
         try await database.transaction { tx -> UUID in
             guard let school = try Self.school(of: child, in: tx) else { return .v7(at: visit.now) }
@@ -24,12 +26,12 @@ enum FormKey {
         }
     }
 
-    /// Of a form about a school.
+    /// Returns the key of a form about a school.
     func of(_ form: Form, school: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
         try await database.transaction { try key(form, school, visit, in: $0) }
     }
 
-    /// What a path about a school or a child names: by its id, or by the token with which a program has made it.
+    /// Returns the ID of the record that a path parameter names, by ID or by the token that a client created it with.
     func named(_ parameter: String, _ visit: Visit, _ database: Database) async throws -> UUID {
         let named = try visit.uuid(parameter)
         return try await database.read { tx -> UUID in
@@ -40,7 +42,7 @@ enum FormKey {
         }
     }
 
-    /// Earlier releases used the token itself as the identifier, so a form that they handled is recognised by it.
+    /// Returns a form's key. Earlier releases used the token itself, so a record stored under it keeps that ID.
     private func key(_ form: Form, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
         guard let token: UUID = FormReader(form, for: visit)[Self.token] else { return .v7(at: visit.now) }
         let id = try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, visit.now)
@@ -48,7 +50,7 @@ enum FormKey {
         return id
     }
 
-    /// What paths call it, where their handlers do not ask ``named(_:_:_:)``.
+    /// The path parameter for this kind, where its handlers do not call ``named(_:_:_:)``.
     private var parameter: String? {
         switch self {
         case .service: "service"
@@ -65,7 +67,7 @@ enum FormKey {
         try tx.first("select school_id from meals_account where id = \(Account.id(of: child))", as: UUID.self)
     }
 
-    /// With `id` and `school_id`.
+    /// The SQL relation of this kind's records, with the columns `id` and `school_id`.
     private var records: SQL {
         switch self {
         case .transfer: "(select made.id, m.school_id from transfer made join meals_account m on m.id = made.account_id)"

@@ -1,11 +1,11 @@
 import Web
 
-/// Which rows of a long list, newest first, a request gets: a page of them for people, and the list's own length for programs.
+/// The paging of a long list, newest first: ten rows a page in HTML, and the list's own page size in JSON.
 struct LatestRows: Sendable {
     static let page = Input.whole("page", in: 1...100_000)
     static let rowsOfPage = 10
 
-    /// Counted from 1.
+    /// The page's number, counted from 1.
     let number: Int
     let count: Int
 
@@ -16,7 +16,7 @@ struct LatestRows: Sendable {
         count = visit.wantsJSON ? forPrograms : Self.rowsOfPage
     }
 
-    /// The way to the pages beside this one; nil where it is the only one.
+    /// Returns the pager to the neighbouring pages; nil if this is the only one.
     func pager(hasMore: Bool, _ visit: Visit, address: (Int) -> String) -> Pager? {
         guard hasMore || number > 1 else { return nil }
         return Pager(

@@ -2,7 +2,7 @@ import Foundation
 import Web
 
 extension Visit {
-    /// The family's one page of the certificate, which is Journal's; nil where the reader has none.
+    /// Returns the URL of the child's certificate page in Journal; nil if the viewer's menu has none.
     func certificatePath(of child: UUID) -> String? {
         menuSections.contains("certificate") ? Routes.address("/journal/children/{child}/certificate", child) : nil
     }

@@ -4,15 +4,17 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A subscription goes on when what ended it is taken back: the pupil's leaving, or the change of year (MV-12). It gets its place
-/// even if the places have been filled since.
+/// Resumes a subscription when what ended it is undone: the pupil's leaving, or the year change (MV-12).
+///
+/// It gets its place even if the places have been filled since.
 struct ResumeSubscription {
     let id: UUID
 
-    /// So many days it is not charged: a change that was undone is mostly applied again, and its leavers would have paid a month.
+    /// The days without a charge after resuming:
+    /// an undone change is mostly applied again, and its leavers would pay a month.
     static let daysOfGrace = 7
 
-    /// Subscriptions `u` that go on now, with their accounts `m`. Five months outlast every undo.
+    /// Returns SQL for the subscriptions `u` to resume now, with their accounts `m`. Five months outlast every undo.
     static func due(at now: Date) -> SQL {
         """
         subscription u join paid_service s on s.id = u.service_id join meals_account m on m.id = u.account_id
@@ -29,7 +31,7 @@ struct ResumeSubscription {
         """
     }
 
-    /// - Returns: whether it goes on by this call.
+    /// Resumes the subscription if it qualifies, and returns whether it did.
     @discardableResult
     func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
         _ = try tx.lock(accounts: tx.rows("select account_id from subscription where id = \(id)", as: UUID.self))

@@ -1,6 +1,6 @@
 import Kernel
 
-/// Sberbank: `ACTION=check|payment`, `ACCOUNT`, `AMOUNT`, `PAY_ID`, `PAY_DATE`.
+/// Sberbank's payment protocol: `ACTION=check|payment`, `ACCOUNT`, `AMOUNT`, `PAY_ID`, `PAY_DATE`.
 struct BankSpeech: PartnerSpeech {
     func question(_ fields: [String: String], zone: SchoolZone) throws(PartnerRefusal) -> PartnerQuestion {
         guard let action = fields["action"] else { throw .incomplete }
@@ -42,8 +42,10 @@ struct BankSpeech: PartnerSpeech {
         }
     }
 
-    /// By the annex of the bank's conditions for transfers («Описание протокола информационного взаимодействия», section 6).
-    /// 7, a technical ban, is never ours to say.
+    /// Returns a refusal's standard result code. We never send 7, a technical ban.
+    ///
+    /// The codes are from the annex of the bank's conditions for transfers («Описание протокола информационного
+    /// взаимодействия», section 6).
     static func code(_ refusal: PartnerRefusal) -> Int {
         switch refusal {
         case .temporary: 1
@@ -60,14 +62,14 @@ struct BankSpeech: PartnerSpeech {
         }
     }
 
-    /// What the annex says for a payment that came before: it is on the account.
+    /// The annex's code for a repeated payment, which is already on the account.
     static let repeated = 8
-    /// Any other reason, which the message tells.
+    /// The code for any other refusal, which the message explains.
     private static let other = 300
 
     static func repeated(_ codes: [String: Int]) -> Int { codes[PartnerCodes.repeated] ?? repeated }
 
-    /// As the contract numbers it; but never by a number that tells the bank that the money is on the account.
+    /// Returns a refusal's code under the partner's contract, but never one that means the money is on the account.
     static func code(_ refusal: PartnerRefusal, _ codes: [String: Int]) -> Int {
         let code = codes[refusal.rawValue] ?? code(refusal)
         return code == 0 || code == repeated(codes) ? other : code

@@ -21,9 +21,9 @@ struct BankStatement {
     private static let totalKey = "ВсегоПоступило"
 
     private var documents: [Document] = []
-    /// The accounts whose statement it is.
+    /// The bank accounts that the statement is for.
     private var own: Set<String> = []
-    /// What the bank says came in, for each of its days or accounts.
+    /// The bank's own totals of incoming money, one for each day or account.
     private var totals: [String] = []
     /// The fields of the incoming payments so far.
     private var seen: Set<[String: String]> = []
@@ -83,7 +83,7 @@ struct BankStatement {
         guard open == nil, isEnded else { throw cutOff }
     }
 
-    /// A bank can leave some kinds of document out of a statement, so another total is told and refuses nothing.
+    /// Notes in the import report if the bank's total differs; not an error, as a bank may leave some documents out.
     private mutating func compareTotals(with rows: [Sheet.Row]) {
         func sum(_ written: [String]) -> Int64? {
             written.reduce(Int64?.some(0)) { sum, text in
@@ -97,7 +97,7 @@ struct BankStatement {
         account.guess(Sentence("The statement says that %@ ₽ came in, and its incoming payments make %@ ₽.", all: shown))
     }
 
-    /// Nil for a payment that does not come in.
+    /// Converts a document to a row of a settlement file; nil for an outgoing payment or one to another account.
     private mutating func row(of document: Document) -> Sheet.Row? {
         let (payer, payee) = (document.accounts(of: "Плательщик"), document.accounts(of: "Получатель"))
         let (number, sum) = (String(document["Номер"].prefix(40)), document["Сумма"])

@@ -1,4 +1,4 @@
-/// Result codes that a partner's contract numbers otherwise than its dialect does, by what they say.
+/// The result codes that a partner's contract numbers differently from its protocol, keyed by their meaning.
 enum PartnerCodes {
     /// The name of the code for a payment that came before.
     static let repeated = "repeated"
@@ -21,8 +21,8 @@ enum PartnerCodes {
 }
 
 extension Partner {
-    /// Its own codes for the operator to compare with the contract; beside those that the bank's annex numbers otherwise
-    /// stands the annex's number.
+    /// The partner's own codes, for the operator to compare with the contract;
+    /// Sberbank's standard ones where they differ.
     var codesText: String? {
         guard !codes.isEmpty else { return nil }
         return "codes "

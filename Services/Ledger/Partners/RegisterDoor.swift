@@ -7,7 +7,8 @@ import Tables
 import Web
 
 extension ListDoor {
-    /// Where an accountant brings the registers of banks and terminals. The payers' names in them are not stored (D-05).
+    /// The import endpoint for settlement files of banks and terminals.
+    /// The payers' names in them are not stored (D-05).
     static let registers = ListDoor(
         "/ledger/schools/{school}/register-lists", .topUpAtDesk,
         from: [Home("desk", "Registers of terminals and banks", "/ledger/desk/registers")],
@@ -59,7 +60,7 @@ extension ListDoor {
 }
 
 extension Transaction {
-    /// What a partner's registers say of some days.
+    /// Returns the stored lines of a partner's settlement files for some days, as texts for comparing.
     fileprivate func registered(of partner: Partner, on days: Set<Day>) throws -> [String] {
         try rows(
             """

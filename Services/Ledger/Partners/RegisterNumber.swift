@@ -2,26 +2,26 @@ import Foundation
 import Kernel
 import Postgres
 
-/// By which number a payment of a register is known here.
+/// Builds the number under which a payment from a settlement file is stored.
 ///
-/// Partners who ask us number their payments once and for ever, so a number that comes with another day is the same payment. A bank that sends
-/// registers only may begin each day with 1: there the same number of another day is another payment, and has its day in front.
+/// Online partners never reuse a number, so one that comes with another day is the same payment. A bank that only sends
+/// files may begin each day with 1: there the same number on another day is another payment, and gets its day in front.
 enum RegisterNumber {
-    /// Our books take numbers of twenty digits.
+    /// The digits left after the day's eight, of the twenty that our books take.
     private static let digitsBesideDay = 12
 
     static func canHaveDay(_ number: String) -> Bool { number.utf8.count <= digitsBesideDay }
 
-    /// `20261217000000000001`
+    /// Returns the number zero-padded, with its day in front: `20261217000000000001`.
     static func withDay(_ number: String, _ day: Day) -> String {
         day.iso.replacing("-", with: "") + String(repeating: "0", count: digitsBesideDay - number.utf8.count) + number
     }
 }
 
 extension PartnerRegister {
-    /// The lines under the numbers by which their payments are known, whatever order the registers come in and however often.
+    /// Returns the lines with their payments' stored numbers, in whatever order and however often files are imported.
     ///
-    /// - Parameter days: of which everything that is known will be replaced.
+    /// - Parameter days: the days whose stored lines will be replaced.
     func numbered(of partner: Partner, replacing days: [Day], in transaction: borrowing Transaction) throws -> [Line] {
         if isStatement {
             var numbers = try StatementNumbers(lines, of: partner, replacing: days, in: transaction)

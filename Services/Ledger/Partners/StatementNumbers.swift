@@ -2,29 +2,30 @@ import Foundation
 import Kernel
 import Postgres
 
-/// By which numbers the payments of a bank's statement are known here.
+/// Assigns the numbers under which the payments of a bank's statement are stored.
 ///
-/// Each payer numbers his own documents, so one day may have many payments № 1. A payment keeps the number under which it was credited,
-/// whatever else a later statement has; the others get their own number, or the first free one of their day that ends in it.
+/// Payers number their own documents, so one day may have many payments № 1. A payment keeps the number under which it
+/// was credited, whatever else a later statement has; the others get their own number, or the first free one of their
+/// day that ends in it.
 struct StatementNumbers {
     private struct Paid {
         let number: String
         let day: Day
         let account: String
         let amount: Money
-        /// Whether the partner has sent it itself; the bank then books it some days later.
+        /// Whether the partner sent the payment online; the bank then books it some days later.
         let cameOnline: Bool
     }
 
-    /// So long a payment that came online may take to appear in a statement.
+    /// How many days an online payment may take to appear in a statement.
     private static let daysToBook = 5
 
     private let lines: [PartnerRegister.Line]
-    /// By the ending of their numbers.
+    /// The credited payments not yet matched to a line, by the last digits of their numbers.
     private var paid: [String: [Paid]]
     private var taken: Set<String>
 
-    /// - Parameter days: of which everything that is known will be replaced.
+    /// - Parameter days: the days whose stored lines will be replaced.
     init(_ lines: [PartnerRegister.Line], of partner: Partner, replacing days: [Day], in transaction: borrowing Transaction) throws {
         let numbers = lines.map(\.number)
         let payments = try transaction.records(
@@ -63,7 +64,7 @@ struct StatementNumbers {
         }
     }
 
-    /// The payment that a line was credited as; no other line can claim it then.
+    /// Returns the credited payment that matches a line, and removes it so that no other line can match it.
     private mutating func claim(_ line: PartnerRegister.Line) -> Paid? {
         let ending = Self.ending(of: line.number)
         let place = paid[ending]?.firstIndex { paid in
@@ -73,6 +74,6 @@ struct StatementNumbers {
         return place.flatMap { paid[ending]?.remove(at: $0) }
     }
 
-    /// Its last six digits: no payment order has more.
+    /// Returns a number's last six digits, zero-padded; no payment order has more.
     private static func ending(of number: String) -> String { String(("000000" + number).suffix(6)) }
 }

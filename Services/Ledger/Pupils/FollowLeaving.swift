@@ -3,13 +3,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Notes since when a pupil is away, and lets his subsidies and subscriptions go on when he is back (MV-13). It posts nothing.
+/// Records since when a pupil is away, and resumes subsidies and subscriptions on a return (MV-13). Posts nothing.
 ///
-/// If his leaving was taken back, the days since count as if he had never gone. If he is enrolled again after a time away, these days
-/// bring no subsidy, and his family subscribes anew.
+/// If the leaving was undone, the days since count as if the pupil had never gone.
+/// After a new enrolment, the days away bring no subsidy, and the family subscribes anew.
 struct FollowLeaving {
     let pupil: PupilChanged
-    /// As it stands after the pupil's change, and locked.
+    /// The pupil's account, locked and with the change already applied.
     let account: Account
 
     func run(in tx: borrowing Transaction) throws {
@@ -36,7 +36,7 @@ struct FollowLeaving {
         ])
     }
 
-    /// Since when he has been in some class on every day; nil if since before the school's records.
+    /// Returns the first day of the pupil's unbroken enrolment; nil if it began before the school's records.
     static func firstDayWithoutGap(of pupil: PupilChanged, today: Day) -> Day? {
         guard let past = pupil.pastClasses, pupil.classID != nil else { return today }
         var first = pupil.since

@@ -14,13 +14,13 @@ struct SchoolMoney: Encodable, Sendable {
     }
 
     let address: String
-    /// For meals and paid services, less what was given back.
+    /// The sum charged for meals and paid services, less what was given back.
     let charged: Money
     let chargedText: String
     let debt: Money
     let debtors: Int
     let debtText: String
-    /// From the payers' side: a charge is negative.
+    /// The lines of charges, signed from the payers' side: a charge is negative.
     let charges: [Line]
     let others: [Line]
     /// Whether nothing was charged and nobody is in debt.
@@ -72,7 +72,7 @@ struct SchoolMoneyPage: Page {
     }
 }
 
-/// The same in one line: a fragment of the head's first page.
+/// A school's money of today in one line: a fragment of the head's first page.
 struct SchoolMoneyLine: Page {
     static let template = "school/line"
     let title: String

@@ -43,7 +43,7 @@ struct ListBookedCharges: RepeatedWork {
         }
     }
 
-    /// The movements of a period again, for a reader that was restored.
+    /// Returns a page of a period's movements, republished for a consumer that was restored from backup.
     static func told(_ period: DateInterval, after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [ChargesBooked] {
         try transaction.records(
             """
@@ -64,7 +64,7 @@ struct ListBookedCharges: RepeatedWork {
         }
     }
 
-    /// What a line of the supplier's account was for. A charge that was taken back names the same as its way back.
+    /// SQL that joins a supplier's `line` to its charge as `paid`; a reversal joins the charge that it reverses.
     fileprivate static let charge: SQL = """
         cross join lateral (
             select k.id, k.sale_id, k.person_id, k.what, k.business_on from charge k
@@ -83,7 +83,7 @@ struct ListBookedCharges: RepeatedWork {
     }
 }
 
-/// A day whose sum has been published, and how far its movements have been.
+/// A day whose sum has been published, with the position up to which its movements have been published.
 private struct DayToList {
     let id: UUID
     let school: UUID
@@ -115,7 +115,7 @@ private struct DayToList {
         """
     }
 
-    /// In the order of their time; what a subsidy and the child's own money paid together is one.
+    /// Returns the day's next movements by time; one paid by both a subsidy and the child's own money counts as one.
     func movements(_ limit: Int, in transaction: borrowing Transaction) throws -> [BookedCharge] {
         try transaction.records(
             """

@@ -29,7 +29,7 @@ extension Transaction {
 }
 
 extension Settlement.Line {
-    /// Whether it is a meal or its way back: the supplier's whole price, or the budget's part of it.
+    /// Whether the line is a meal or its reversal or refund: the supplier's whole price, or the budget's part of it.
     fileprivate var isMeal: Bool {
         side == OrganisationAccount.supplier.rawValue || (side == OrganisationAccount.municipality.rawValue && purchase != nil)
     }

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Says a few times an hour what was booked for the meals of each school today, and once more when the day is over.
+/// A job that publishes each school's meal bookings of today a few times an hour, and again when the day is over.
 struct TellBookedDays: RepeatedWork {
     static let name = "booked days"
 
@@ -15,7 +15,7 @@ struct TellBookedDays: RepeatedWork {
     let logger: Logger
     var pause: Duration { .seconds(300) }
 
-    /// What is being posted at this moment is counted the next time.
+    /// How far the sums lag behind now, so that movements being posted at this moment are counted next time.
     private static let lag: TimeInterval = 10
 
     func round() async throws -> Int { try await tell(at: Date()) }
@@ -85,7 +85,7 @@ struct TellBookedDays: RepeatedWork {
             amount: row["amount"], until: row["until"])
     }
 
-    /// A page of all, for republishing.
+    /// Returns a page of all published days, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [DayBooked] {
         try transaction.records(
             "select \(columns) from booked_day where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)",

@@ -1,7 +1,7 @@
 import Web
 
 extension Visit {
-    /// What a charge was for. What the canteen sold belongs to the meals: whoever sees the money alone reads only what kind it was.
+    /// Returns a charge's description. A viewer who may see money but not meals gets only the kind of a canteen sale.
     func words(_ what: String, of purchase: Purchase?, seesPurchases: Bool) -> String {
         switch seesPurchases ? nil : purchase {
         case .personal?: tr("Purchase in the canteen")

@@ -118,7 +118,7 @@ private struct DailySubsidy: Record {
 private struct BookedSubsidyDay {
     /// What the municipality gave for the day, less what went back.
     var accrued = Money.zero
-    /// How many movements made that sum.
+    /// How many movements make up `accrued`.
     var postings = 0
     var isSpent = false
 

@@ -19,7 +19,7 @@ extension Transaction {
         }
     }
 
-    /// A page of all of them, for republishing.
+    /// Returns a page of all subsidies' events, for republishing.
     func subsidiesTold(after: UUID?, limit: Int) throws -> [SubsidyChanged] {
         try subsidiesTold(
             rows("select id from subsidy where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", as: UUID.self))

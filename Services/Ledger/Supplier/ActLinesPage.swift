@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A figure of an act: all rows or one, the whole sum or one payer's part.
+/// Selects one figure of the supplier's act: all rows or one, the whole sum or one payer's part.
 struct ActLines: Sendable {
     struct Query: Inputs {
         let month = MealMonthForms.month
@@ -19,26 +19,26 @@ struct ActLines: Sendable {
     let row: UUID?
     let payer: Shares.Payer?
 
-    /// Of its sums by day.
+    /// The URL of the figure's sums by day.
     var address: String {
         Routes.address("/ledger/schools/{school}/act/lines", school, query: ["month": month.iso, "row": row, "payer": payer?.rawValue])
     }
 
-    /// Of a day's movements.
+    /// Returns the URL of the figure's movements on a day.
     func address(on day: Day, page: Int? = nil) -> String {
         Routes.address(
             "/ledger/schools/{school}/act/movements", school,
             query: ["month": month.iso, "row": row, "payer": payer?.rawValue, "day": day, "page": page])
     }
 
-    /// What a line adds to the figure.
+    /// Returns the parts of a line that count towards this figure.
     func parts(of line: MealLine) -> [SupplierAct.Row] {
         line.parts(in: month).filter { part in
             (row == nil || part.key.id(at: school) == row) && (payer == nil || part.shares[payer] != .zero)
         }
     }
 
-    /// «Октябрь · Обед, 1-4 классы · Бюджет».
+    /// Returns the figure's caption: «Октябрь · Обед, 1-4 классы · Бюджет».
     fileprivate func words(_ key: SupplierAct.Key?, _ visit: Visit) -> String {
         [visit.monthTitle(month), row == nil ? nil : key.map { visit.words($0) }, payer.map { visit.words($0) }].compactMap(\.self)
             .joined(separator: " · ")
@@ -71,10 +71,10 @@ struct ActLinesPage: Page {
     let about: String
     let back: String
     let backTitle: String
-    /// What the first column holds.
+    /// The heading of the first column.
     let heading: String
     let rows: [Row]
-    /// Of all pages.
+    /// The quantity summed over all pages.
     let count: Int
     let total: Money
     let totalText: String
@@ -101,7 +101,7 @@ extension ActLinesPage {
             rows: rows, count: rows.reduce(0) { $0 + $1.count }, total: total, totalText: visit.plain(total), pages: nil)
     }
 
-    /// By account numbers, for the accountant.
+    /// Builds the accountant's page of one day's movements, each with its account number.
     static func movements(for visit: Visit, _ database: Database) async throws -> ActLinesPage {
         let figure = try ActLines(for: visit)
         let (day, page) = (visit.query(ActLines.day) ?? visit.today, LatestRows(for: visit, forPrograms: 1000))

@@ -8,7 +8,7 @@ struct ActPage: Page {
         let title: String
         let amount: Money
         let text: String
-        /// Nil for a payer who paid nothing.
+        /// The URL of the figure's lines; nil for a payer who paid nothing.
         let address: String?
     }
 
@@ -24,11 +24,11 @@ struct ActPage: Page {
     let title: String
     let section = "month"
     let back: String
-    /// The supplier and the school.
+    /// The names of the supplier and the school.
     let sides: String
     let months: Pager
     let unfinished: String?
-    /// Canteen's fragment: whether its sales agree with the books.
+    /// The URL of Canteen's fragment that says whether its sales agree with the books.
     let agreement: String
     let rows: [Row]
     let total: Figure
@@ -36,7 +36,7 @@ struct ActPage: Page {
     let pdf: String
     let xlsx: String
     let statement: String
-    /// These three for the accountant alone; `details` while the supplier has no name.
+    /// This URL and the next two are only for the accountant; `details` only until the supplier's are entered.
     let payments: String?
     let settlement: String?
     let details: String?

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A sum with those who paid it.
+/// A sum split by payer: budget, subsidies and parents.
 struct Shares: Sendable, Equatable {
     enum Payer: String, CaseIterable, Sendable {
         /// Categories of free and subsidised meals.
@@ -18,7 +18,7 @@ struct Shares: Sendable, Equatable {
 
     var parents: Money { amount - budget - subsidies }
 
-    /// The whole sum where no payer is named.
+    /// A payer's part, or the whole sum for nil.
     subscript(payer: Payer?) -> Money {
         switch payer {
         case nil: amount
@@ -39,21 +39,21 @@ struct Shares: Sendable, Equatable {
 
 /// A charge, reversal or refund in the supplier's account, or several that are alike. What goes back is below zero.
 struct MealLine: Sendable {
-    /// Of the meal.
+    /// The day of the meal.
     let day: Day
     /// What a class's meal is called where its charge names no portions.
     let classMeal: String?
-    /// Those of its charge.
+    /// The portions that the line's charge sold.
     let portions: [SoldPortions]
-    /// Whether it gives back only a part of its charge.
+    /// Whether the line gives back only a part of its charge.
     let isPartial: Bool
     let shares: Shares
-    /// The budget's part of each meal, where it has several.
+    /// The budget's part of each meal, where the charge has several meals.
     let budgetOfMeals: [String: Money]
-    /// How many movements it stands for.
+    /// How many identical movements the line stands for.
     var count: Int = 1
 
-    /// Divides it among the rows of an act. A charge that is given back whole takes its portions off their rows.
+    /// Splits the line among the rows of an act. A charge that is given back whole takes its portions off their rows.
     func parts(in month: Month) -> [SupplierAct.Row] {
         let sign = shares.amount < .zero ? -1 : 1
         let whole = shares * sign
@@ -121,7 +121,7 @@ extension Transaction {
             """, as: MealLine.self)
     }
 
-    /// The same for the meals of one day, movement by movement.
+    /// Returns the supplier's movements in an accounting month for the meals of one day, one by one.
     func mealMovements(of school: UUID, in month: Month, on day: Day) throws -> [MealMovement] {
         try records(
             """

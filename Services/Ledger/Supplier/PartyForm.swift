@@ -31,7 +31,7 @@ struct PartyForm: Inputs {
     let vatPercent = Input.whole("vat", .tr("VAT, %"), in: 0...50, hint: .tr("Included in the prices. Leave it empty if there is no VAT."))
         .optional
 
-    /// A line that goes into the bank's file.
+    /// Returns a text input limited to the characters that the bank's file can hold.
     private static func text(_ name: String, _ label: Phrase, maximumLength: Int) -> Input<String> {
         Input.line(name, label, maximumLength: maximumLength).converted(
             .tr("The bank's file takes only Russian and Latin letters, digits and the usual signs."),
@@ -41,14 +41,14 @@ struct PartyForm: Inputs {
             }, written: { $0 })
     }
 
-    /// Its fifth and sixth sign may be Latin letters. Forms write 0 for none.
+    /// Normalizes a typed KPP; nil if it is invalid. Its fifth and sixth characters may be Latin letters; 0 means none.
     private static func kpp(_ typed: String) -> String? {
         let signs = typed.groupedDigits ?? typed.uppercased().filter { !$0.isWhitespace }
         if signs == "0" { return "" }
         return signs.utf8.count == 9 && signs.wholeMatch(of: /[0-9]{4}[0-9A-Z]{2}[0-9]{3}/) != nil ? signs : nil
     }
 
-    /// - Throws: `FieldErrors`, everything that is wrong at once.
+    /// Reads the submitted details; throws `FieldErrors` with all validation errors at once.
     func party(in reader: FormReader) throws -> SupplyParty {
         guard let side = reader[side] else { throw Problem.badRequest }
         let (name, inn, kpp, account, bank, city, bic, correspondent, signer, contract, vat) = try reader.read(
@@ -58,7 +58,7 @@ struct PartyForm: Inputs {
             signer: signer, contract: contract, vatPercent: vat)
     }
 
-    /// What is wrong between fields that can each be read.
+    /// Returns the errors between fields that are valid alone: KPP against INN, and accounts against the BIC.
     private func mismatches(in reader: FormReader) -> FieldErrors {
         var errors = FieldErrors()
         let (visit, digits) = (reader.visit, reader[inn]?.count)

@@ -14,7 +14,7 @@ struct PartyPage: Page {
     let sides: LinkRow
     let fields: [Field]
     let saved: String?
-    /// Said while the fields hold a proposal.
+    /// The notice shown while the fields hold proposed, unsaved details.
     let proposed: String?
 }
 

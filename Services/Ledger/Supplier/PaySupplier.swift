@@ -5,7 +5,7 @@ import Postgres
 /// Records a payment to the supplier, once however often it is asked.
 struct PaySupplier: Sendable {
     enum Refused: Error, Equatable {
-        /// Its id has recorded another payment.
+        /// Another payment is already recorded under this ID.
         case differs
         /// An order of this number and day is recorded.
         case numberTaken
@@ -18,11 +18,11 @@ struct PaySupplier: Sendable {
     let amount: Money
     let paidOn: Day
     let number: Int
-    /// Nil for an advance.
+    /// The month whose act is paid; nil for an advance.
     let month: Month?
     let by: UUID
 
-    /// - Throws: ``Refused``.
+    /// Records the payment, or throws ``Refused``.
     func run(in tx: borrowing Transaction, at now: Date) throws {
         try tx.lockSupplierPayments(of: school)
         let account = try tx.supplierAccount(of: school)

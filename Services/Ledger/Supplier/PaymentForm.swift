@@ -9,7 +9,7 @@ import Web
 struct PaymentForm {
     struct Fields: Inputs {
         let token = FormKey.token
-        /// Empty for an advance.
+        /// The month whose act is paid; empty for an advance.
         let month = Input.month("month", .tr("For the act of")).optional
         let amount = Input.sum("amount", .tr("Sum"), upTo: .mostWritten)
         let day = Input.day("day", .tr("Day of the payment")).within(days: -1830...0)
@@ -63,7 +63,7 @@ struct PaymentForm {
     }
 }
 
-/// The payment that a path names, with what became of it.
+/// The supplier payment that a URL names, with its reversal, if any, and both sides' bank details.
 struct RecordedPayment: Sendable {
     let payment: SupplierPayment
     let reversal: SupplierPayment?
@@ -77,7 +77,7 @@ struct RecordedPayment: Sendable {
         reversal = payments.first { $0.reverses == id }
     }
 
-    /// Nil while the details of a side are missing.
+    /// The payment order for the bank; nil while a side's details are missing.
     var order: PaymentOrder? {
         guard let payer = parties[.payer], let supplier = parties[.supplier] else { return nil }
         return PaymentOrder(payment: payment, payer: payer, supplier: supplier)

@@ -7,7 +7,7 @@ struct PaymentOrder: Sendable {
     let payer: SupplyParty
     let supplier: SupplyParty
 
-    /// Banks read it in Russian, and take 210 signs.
+    /// The payment's purpose, in Russian as banks need it; they take 210 characters.
     var purpose: String {
         let what = payment.month.map { "Оплата за питание обучающихся по акту № \($0.iso) от \(($0.next.first - 1).dotted)" }
         let vat = supplier.vat(in: payment.amount).map { "В том числе НДС \(supplier.vatPercent ?? 0)% - \($0) руб." }
@@ -38,7 +38,9 @@ struct PaymentOrder: Sendable {
         return fields.map { (role + $0, $1) }
     }
 
-    /// Keeps a text within its line, whatever it holds. Some readers look for the words that begin and end a section anywhere in a line.
+    /// Sanitizes a field's value so that it stays within its line.
+    ///
+    /// The words that begin and end a section are broken up, as some programs look for them anywhere in a line.
     private static func value(_ text: String) -> String {
         let signs = text.unicodeScalars.map { sign -> String in
             sign.value < 32 || sign.value == 127 ? " " : Windows1251.encode(String(sign)) == nil ? "?" : String(sign)
@@ -48,6 +50,6 @@ struct PaymentOrder: Sendable {
 }
 
 extension Day {
-    /// `20.11.2026`, as documents write it.
+    /// The day as documents write it: `20.11.2026`.
     var dotted: String { iso.split(separator: "-").reversed().joined(separator: ".") }
 }

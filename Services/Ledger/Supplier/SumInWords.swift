@@ -32,7 +32,7 @@ extension Money {
         "", "сто", "двести", "триста", "четыреста", "пятьсот", "шестьсот", "семьсот", "восемьсот", "девятьсот",
     ]
 
-    /// Of 1 to 999.
+    /// Returns the Russian words for a number from 1 to 999.
     private static func words(_ number: Int, isFeminine: Bool) -> [String] {
         let last = number % 100 < 20 ? number % 100 : number % 10
         let unit = isFeminine && last == 1 ? "одна" : isFeminine && last == 2 ? "две" : units[last]

@@ -5,12 +5,12 @@ import Postgres
 /// A payment to the supplier, or the reversal of one.
 struct SupplierPayment: Sendable, Equatable {
     let id: UUID
-    /// Below zero for a reversal.
+    /// The sum paid; negative for a reversal.
     let amount: Money
     let paidOn: Day
-    /// Of the payment order.
+    /// The number of the payment order.
     let number: Int
-    /// Whose act it pays; nil for an advance.
+    /// The month whose act is paid; nil for an advance.
     let month: Month?
     let reverses: UUID?
     let reason: String
@@ -31,11 +31,11 @@ struct SupplierAccount: Sendable {
         let total: Money
         let isClosed: Bool
 
-        /// The day with which it stands in the account.
+        /// The act's date in the account: the last day of its month.
         var day: Day { month.next.first - 1 }
     }
 
-    /// Both in the order of time.
+    /// The acts, oldest first, like `payments`.
     let acts: [Act]
     let payments: [SupplierPayment]
 
@@ -47,7 +47,7 @@ struct SupplierAccount: Sendable {
 
     func reversal(of payment: UUID) -> SupplierPayment? { payments.first { $0.reverses == payment } }
 
-    /// Those that were not reversed.
+    /// The payments that were not reversed, without the reversals.
     var standing: [SupplierPayment] {
         let reversed = Set(payments.compactMap(\.reverses))
         return payments.filter { $0.reverses == nil && !reversed.contains($0.id) }

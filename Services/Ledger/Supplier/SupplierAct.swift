@@ -9,11 +9,11 @@ struct SupplierAct: Sendable, Equatable {
         case meal(String, ration: String, price: Money)
         /// A class's meal whose charge does not name its ration.
         case named(String, price: Money)
-        /// Counted in purchases.
+        /// Buffet and other purchases, counted by purchase instead of by portion.
         case buffet
         case partialRefunds
 
-        /// Of one portion; nil where there is no single one.
+        /// The price of one portion; nil where there is no single price.
         var price: Money? {
             switch self {
             case .meal(_, _, let price), .named(_, let price): price
@@ -23,14 +23,14 @@ struct SupplierAct: Sendable, Equatable {
     }
 
     struct Key: Sendable, Hashable {
-        /// The first day of the closed month that it corrects.
+        /// The first day of the closed month that the row corrects; nil for an ordinary row.
         let corrected: Day?
         let subject: Subject
 
-        /// As addresses name the row.
+        /// Returns the ID by which URLs name the row.
         func id(at school: UUID) -> UUID { .derived(from: school, "act row " + order) }
 
-        /// Corrections last; rations by name, each with its meals in the order of a day.
+        /// The sort key: corrections last; rations by name, each with its meals in the order of a day.
         fileprivate var order: String {
             let place: String =
                 switch subject {
@@ -50,7 +50,7 @@ struct SupplierAct: Sendable, Equatable {
         var shares: Shares
     }
 
-    /// As Canteen names them, in the order of a day.
+    /// Canteen's codes of the meals, in the order of a day.
     fileprivate static let meals: [String] = ["breakfast", "secondBreakfast", "lunch", "snack", "dinner", "secondDinner"]
 
     let month: Month
@@ -71,7 +71,7 @@ struct SupplierAct: Sendable, Equatable {
     var budget: Money { shares.budget }
     var parents: Money { shares.parents }
 
-    /// Those who have a column: subsidies only where they paid.
+    /// The payers that get a column: subsidies only if they paid anything.
     var payers: [Shares.Payer] { rows.contains { $0.shares.subsidies != .zero } ? Shares.Payer.allCases : [.budget, .parents] }
 }
 
@@ -82,7 +82,7 @@ extension Transaction {
 }
 
 extension Visit {
-    /// «Обед, 1-4 классы», «Корректировка за октябрь 2026: Буфет…».
+    /// Returns a row's title: «Обед, 1-4 классы», «Корректировка за октябрь 2026: Буфет…».
     func words(_ key: SupplierAct.Key) -> String {
         let subject: String =
             switch key.subject {

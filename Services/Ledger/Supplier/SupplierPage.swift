@@ -14,20 +14,20 @@ struct SupplierPage: Page {
         let amountText: String
     }
 
-    /// The act that the form proposes to pay.
+    /// The query parameter for the month whose act the form proposes to pay.
     static let month = Input.month("month")
     static let template = "supplier/show"
     let title: String
     let section = "month"
     let back: String
     let supplier: String?
-    /// Below zero when he was paid ahead.
+    /// What the supplier is owed; negative after an advance.
     let debt: Money
     let debtTitle: String
     let debtText: String
-    /// Said when the sum includes a month that is not closed.
+    /// The warning shown when the debt includes a month that is not closed.
     let unfinished: String?
-    /// Both newest first.
+    /// The acts, newest first, like `payments`.
     let acts: [Row]
     let payments: [Row]
     let action: String

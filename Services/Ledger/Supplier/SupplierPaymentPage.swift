@@ -17,11 +17,11 @@ struct SupplierPaymentPage: Page {
     let amount: Money
     let facts: [Fact]
     let saved: String?
-    /// When and why; nil while it stands.
+    /// When and why the payment was reversed; nil if it was not.
     let reversed: String?
-    /// The file for 1С.
+    /// The URL of the payment order's file for 1С.
     let order: String?
-    /// Where the details are entered that its order lacks.
+    /// The URL of the form for the bank details that the order lacks; nil if it lacks none.
     let details: String?
     let action: String
     let reason: Field
@@ -68,7 +68,7 @@ extension Visit {
             : tr("Reversal of payment order no. %@", payment.number)
     }
 
-    /// What it pays for.
+    /// Returns what a payment is for: a month's act, or an advance.
     func object(of payment: SupplierPayment) -> String { payment.month.map(title(ofAct:)) ?? tr("Advance, without an act") }
 
     func title(ofAct month: Month) -> String { tr("Act for %@", monthWithYear(month)) }

@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// The supplier's acts, the payments to him and the statement that reconciles both (SM-11, EX-9).
+/// The routes of the supplier's acts, payments and reconciliation statement (SM-11, EX-9).
 struct SupplierRoutes {
     let database: Database
     let outbox: Outbox

@@ -11,7 +11,7 @@ struct SupplierStatement: Sendable {
         let day: Day
         let title: String
         let address: String?
-        /// One of the two is nil.
+        /// An act's total; nil for a payment, which has `paid` instead.
         let served: Money?
         let paid: Money?
     }
@@ -25,17 +25,17 @@ struct SupplierStatement: Sendable {
     let contract: SupplyContract
     let first: Month
     let last: Month
-    /// That of the account's first line, or the present one.
+    /// The month of the supplier's first act or payment, or the current month if there is none.
     let earliest: Month
     /// The period's last day, or today.
     let end: Day
     let opening: Money
     let closing: Money
     let lines: [Line]
-    /// Said when it has the act of a month that is not closed.
+    /// The warning shown when the statement includes a month that is not closed.
     let unfinished: String?
 
-    /// Without a period, the calendar year so far.
+    /// Reads the statement for the requested months; by default for the calendar year so far.
     static func of(_ visit: Visit, _ database: Database) async throws -> SupplierStatement {
         let (school, present) = (try visit.uuid("school"), Month(of: visit.today))
         return try await database.read { tx in
@@ -75,7 +75,7 @@ struct SupplierStatement: Sendable {
     var paid: Money { lines.compactMap(\.paid).total }
     var period: String { "\(first.first.dotted) – \(end.dotted)" }
 
-    /// Who owes whom at the end.
+    /// Returns the sentence on who owes whom at the period's end.
     func verdict(_ visit: Visit) -> String {
         let sum = "\(visit.plain(closing.absolute))\u{a0}₽"
         if closing == .zero { return visit.tr("On %@ neither side owes anything.", end.dotted) }

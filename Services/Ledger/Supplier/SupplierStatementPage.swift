@@ -8,7 +8,7 @@ struct SupplierStatementPage: Page {
         let date: String
         let title: String
         let address: String?
-        /// What it adds to the debt: a payment is below zero.
+        /// What the row adds to the debt; negative for a payment.
         let amount: Money
         let amountText: String
     }

@@ -6,10 +6,10 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// The two sides as the papers of a month name them, and who signs for each.
+/// The supplier and the school as a month's documents name them, and who signs for each.
 struct SupplyContract: Sendable {
     let school: UUID
-    /// A closed month keeps the names of its closing.
+    /// Whether the month is closed; it then keeps the names as they were at its closing.
     let isClosed: Bool
     let schoolName: String
     let parties: [SupplyParty.Side: SupplyParty]

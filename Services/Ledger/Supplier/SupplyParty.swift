@@ -11,22 +11,22 @@ struct SupplyParty: Sendable, Equatable {
     let side: Side
     let name: String
     let inn: String
-    /// Empty for a sole trader.
+    /// The tax registration code (КПП); empty for a sole trader.
     let kpp: String
     let account: String
     let bank: String
     let city: String
     let bic: String
-    /// Empty for an account at the Bank of Russia.
+    /// The bank's correspondent account; empty for an account at the Bank of Russia.
     let correspondent: String
-    /// The supplier's alone, as are `contract` and `vatPercent`.
+    /// Who signs for the supplier. Like `contract` and `vatPercent`, it is not used for the payer.
     var signer: String = ""
-    /// «№ 12 от 28.08.2026».
+    /// The contract's number and date: «№ 12 от 28.08.2026».
     var contract: String = ""
-    /// Nil: without VAT.
+    /// The VAT rate included in the prices; nil without VAT.
     var vatPercent: Int?
 
-    /// What decides whose account a bank credits or debits.
+    /// The details that decide whose account a bank credits or debits.
     var destination: [String] { [name, inn, account, bic, correspondent] }
 
     /// The VAT that a sum includes, to the nearest kopeck.

@@ -5,18 +5,18 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What a change of year does to paid services (MV-13).
+/// Carries paid services and subscriptions over a year change (MV-13).
 ///
-/// A service of named classes follows their pupils, and ends if all of these classes finish. One of grades stays with the grades. A
-/// subscription ends if its pupil has left, or the service is for him no more.
+/// A service for named classes follows their pupils, and ends if all of these classes finish. One for grades stays with
+/// the grades. A subscription ends if its pupil has left, or is no longer in the service's audience.
 struct CarryServices {
     let change: YearChangeChanged
     /// The first day in the new classes.
     let day: Day
-    /// A service that was entered later names the classes of the new year.
+    /// Only services entered before this time are carried; a later one already names the new year's classes.
     let enteredBefore: Date
 
-    /// The subscribers' accounts and then the services, in the order in which a family's subscription takes them.
+    /// Locks the subscribers' accounts and then the services, in the same order as a family's subscribing does.
     func lock(in tx: borrowing Transaction) throws {
         let school = change.schoolID
         _ = try tx.lock(
@@ -56,7 +56,9 @@ struct CarryServices {
         }
     }
 
-    /// Whom a service was not for before the change, the school has let stay in it: he stays.
+    /// Ends the subscriptions of leavers, to finished services, and of pupils who have outgrown a service.
+    ///
+    /// A pupil who was outside its audience before the change was let stay by the school, and stays.
     func endSubscriptions(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         let running = try tx.records(
             """
@@ -82,7 +84,7 @@ struct CarryServices {
         }
     }
 
-    /// Classes and last days that staff have changed since stay as they are.
+    /// Undoes the change for services and subscriptions. Classes and last days that staff have edited since stay.
     func takeBack(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
         let id = change.changeID
         try tx.pipeline([
@@ -110,7 +112,9 @@ struct CarryServices {
 }
 
 extension ServiceAudience {
-    /// With the classes into which the pupils of its classes go; nil when nobody is left, for naming nobody would mean everybody.
+    /// Returns the audience with its classes replaced by their successors.
+    ///
+    /// It is nil when nobody is left, since an empty audience would mean everybody.
     func carried(along steps: [ClassStep]) -> ServiceAudience? {
         var next: [UUID] = []
         for named in classes {
@@ -141,7 +145,7 @@ private struct RunningSubscription: Record {
     let isOpen: Bool
     let audience: ServiceAudience
     let before: ServiceAudience
-    /// All classes of its service have finished school.
+    /// Whether all classes of the subscription's service have finished school.
     let hasFinished: Bool
 
     init(row: DatabaseRow) throws {

@@ -44,7 +44,7 @@ enum WhenYearChanges {
         if let part { try outbox.publish(LedgerFollowedYear(part: part), cause: heard.cause, in: tx) }
     }
 
-    /// Accounts follow their pupils by a queue of their own.
+    /// Throws `NotYet` until the pupils' accounts, which another queue updates, have caught up with the change.
     private static func waitForAccounts(_ heard: Received<YearChangeChanged>, in tx: borrowing Transaction) throws {
         let pupils = heard.event.pupils
         let versions = pupils.map { Received(heard.event, epoch: heard.epoch, ownersVersion: $0.placeVersion).version }
