@@ -6,7 +6,7 @@ import Postgres
 import Tables
 import Web
 
-/// Where the operator brings what terminals have stored, and who their users are.
+/// The import endpoints for terminals' stored logs and for their users.
 extension ListDoor {
     private static let devices = [Home("devices", "Devices", "/access/schools/{school}/devices")]
     private static let terminal = About("Which terminal", nothing: "No terminal is registered yet: register it first.") { school, tx in
