@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// A school's latest change of year that is applied.
+/// The latest change of school year that has been applied at a school.
 struct ChangedYear: Sendable, Equatable {
     let id: UUID
     /// The first day in the new classes.
     let day: Day
-    /// Whether the kitchen has looked through what it did.
+    /// Whether the kitchen has reviewed what the change did to rations and meal orders.
     let isChecked: Bool
 
     static func of(_ school: UUID, in tx: borrowing Transaction) throws -> ChangedYear? {
@@ -22,9 +22,11 @@ struct ChangedYear: Sendable, Equatable {
         ) { try ChangedYear(id: $0["id"], day: $0["day"], isChecked: $0["is_checked"]) }.first
     }
 
-    /// Before the change a class held other children. Its days of then are for those who may see the whole school.
+    /// Throws «not found» for a day before the change of year, unless the user has the permission for the whole school.
     ///
-    /// - Parameter day: the last one that is shown.
+    /// Before the change, the class had other pupils.
+    ///
+    /// - Parameter day: the last day that the page shows.
     static func check(_ permission: Permission, on day: Day, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
         guard day < visit.today, let changed = try of(school, in: tx), day < changed.day,
             try Directory.decide(visit.viewer, permission, about: .school(school), on: visit.today, in: tx) != .allowed

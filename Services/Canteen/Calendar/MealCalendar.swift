@@ -19,7 +19,7 @@ struct MealCalendar: Sendable, Equatable {
     /// Days off of the Labour Code, article 112, for the days that the school's calendar does not cover.
     private static let holidays: Set<String> = Set((1...8).map { "01-0\($0)" } + ["02-23", "03-08", "05-01", "05-09", "06-12", "11-04"])
 
-    /// Whether the school's calendar or the kitchen has said that nobody eats on a day. Nothing is cooked then, even if there is a menu.
+    /// Whether the school's calendar or the kitchen marks a day as without meals; then nothing is cooked, menu or not.
     ///
     /// - Parameter schoolClass: Nil asks about the whole school.
     func isDayOff(_ day: Day, for schoolClass: UUID? = nil) -> Bool {
@@ -53,7 +53,9 @@ struct MealCalendar: Sendable, Equatable {
         return calendar
     }
 
-    /// What the kitchen has said about a period, for a statement with the column `school.id`. The school days are Directory's.
+    /// Returns SQL columns with the kitchen's breaks and menu days in a period, for a query that has `school.id`.
+    ///
+    /// School days are not among them: they come from Directory.
     static func columns(from first: Day, through last: Day) -> SQL {
         let breaks: SQL = "meal_break where school_id = school.id and until_on >= \(first) and from_on <= \(last) order by from_on"
         return """

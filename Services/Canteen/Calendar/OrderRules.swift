@@ -6,12 +6,12 @@ import Postgres
 /// Until when a day's meals can be ordered and cancelled: then the kitchen begins to cook.
 struct OrderRules: Sendable, Equatable {
     let closesAt: TimeOfDay
-    /// On the weekday before.
+    /// Whether `closesAt` falls on the weekday before the meal instead of on the meal's own day.
     let isDayBefore: Bool
-    /// Whether a meal is paid that was cooked and not eaten.
+    /// Whether a meal that was cooked but not eaten is charged.
     var isUneatenPaid = false
 
-    /// Nine o'clock of the day itself, where the school says nothing.
+    /// The default for a school without rules of its own: orders close at 9:00 on the day of the meal.
     static let usual = OrderRules(closesAt: TimeOfDay.midnight.adding(minutes: 9 * 60), isDayBefore: false)
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> OrderRules {
@@ -39,7 +39,7 @@ struct OrderRules: Sendable, Equatable {
 }
 
 extension OrderRules: Record {
-    /// The usual rules where an outer join has found none.
+    /// Reads the rules from a row, or takes the default ones if an outer join found none.
     init(row: DatabaseRow) throws {
         guard let closesAt = try row["closes_at", as: TimeOfDay?.self] else {
             self = .usual

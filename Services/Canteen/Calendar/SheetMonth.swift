@@ -2,17 +2,17 @@ import Foundation
 import Kernel
 import Web
 
-/// An accounting month. Its movements are those of its own days, and corrections of months that were closed before they came.
+/// An accounting month, with the transactions of its own days and late corrections of months already closed.
 struct SheetMonth: Sendable, Hashable {
     let first: Day
 
     init(of day: Day) { first = day - (day.day - 1) }
 
-    /// `2026-10`.
+    /// The `month` parameter, written as `2026-10`.
     static let input = Input.line("month", maximumLength: 7).converted(
         .tr("Choose one."), read: { Day($0 + "-01").flatMap { $0.year >= 2000 ? SheetMonth(of: $0) : nil } }, written: { $0.iso })
 
-    /// The one that the query names, and not a future one; else the last that is over.
+    /// Takes the month from the request's query, at most the current one; the default is the previous month.
     init(askedIn visit: Visit) {
         self.init(of: visit.query(Self.input).map { min($0.first, visit.today) } ?? visit.today - visit.today.day)
     }
@@ -25,7 +25,7 @@ struct SheetMonth: Sendable, Hashable {
 
     func contains(_ day: Day) -> Bool { first <= day && day <= last }
 
-    /// `октябрь 2026`.
+    /// Returns the month's name and year: `октябрь 2026`.
     func period(_ visit: Visit) -> String { "\(visit.format.month(first)) \(first.year)" }
 
     func pager(_ visit: Visit, address: (String) -> String) -> Pager {
@@ -35,18 +35,18 @@ struct SheetMonth: Sendable, Hashable {
             after: next.first <= visit.today ? address(next.iso) : nil, visit.tr("The month after"))
     }
 
-    /// Ledger's page, where the month begins.
+    /// Returns the address of Ledger's page for this month, where the accountant's work on it starts.
     func start(at school: UUID) -> String { Routes.address("/ledger/schools/{school}/month", school, query: ["month": iso]) }
 }
 
 extension Format {
-    /// A sum for a column: always with kopecks, without the currency.
+    /// Formats a sum for a table column: always with kopecks, without the currency.
     func column(_ sum: Money) -> String {
         let (whole, rest) = parts(sum)
         return whole + rest.prefix(3)
     }
 
-    /// `1, 2, 5 октября`, for days in their order.
+    /// Formats sorted days as a list that names each month once: `1, 2, 5 октября`.
     func list(of days: [Day]) -> String {
         days.enumerated().map { place, day in
             days.dropFirst(place + 1).first.map(SheetMonth.init(of:)) == SheetMonth(of: day) ? "\(day.day)" : date(day)

@@ -8,8 +8,8 @@ import Web
 
 /// A school's menus, prices, rations and categories of free meals as a ZIP of CSV, for its head (EX-3).
 ///
-/// It names no child: purchases, diets, bans and documents are not the head's to read. Menus and prices have the columns that their
-/// lists are read by.
+/// It names no child, since the head may not read purchases, diets, bans or documents. Menus and prices have the
+/// columns that their imports expect.
 struct ExportCanteen {
     let database: Database
 
@@ -97,7 +97,7 @@ struct ExportCanteen {
 
     private static func word(_ stored: String) -> String { words[stored] ?? stored }
 
-    /// The files are in the language of the school's papers.
+    /// Russian words for stored values, since the files are in the language of the school's documents.
     private static let words: [String: String] = [
         "breakfast": "завтрак", "secondBreakfast": "второй завтрак", "lunch": "обед", "snack": "полдник", "dinner": "ужин",
         "secondDinner": "второй ужин", "grade": "по классу", "document": "по документу", "home": "обучение на дому",

@@ -10,7 +10,7 @@ struct KitchenWeek: Sendable {
     /// The nearest days with a menu around the day.
     let neighbours: (before: Day?, after: Day?)
 
-    /// By school.
+    /// Returns the week around a day for each of these schools, by school id.
     static func of(_ schools: [UUID], around day: Day, in transaction: borrowing Transaction) throws -> [UUID: KitchenWeek] {
         guard !schools.isEmpty else { return [:] }
         let rows = try transaction.records(

@@ -7,30 +7,30 @@ struct MealOnPage: Encodable, Sendable, Equatable {
         let name: String
         let detail: String
         let price: String
-        /// Said where the child should not have it.
+        /// The warning shown if the dish matches one of the child's allergies.
         let alarm: String?
-        /// For a child with an allergy: nobody has checked what is in it.
+        /// Whether the child has an allergy and nobody has checked the dish's allergens.
         let isUnchecked: Bool
     }
 
-    /// «Обед»: as people say it.
+    /// The meal's name, such as «Обед».
     let title: String
-    /// Of whom it is the ration, and in which shift.
+    /// The ration and shift for which the meal is cooked.
     let ration: String
-    /// Whether that is said: where one reads his own meals, it is not.
+    /// Whether the page shows `ration`; it does not on a child's own menu.
     let saysRation: Bool
     let price: String
     let dishes: [Dish]
-    /// Whether it is ordered for the child, in a sentence; nil where it is nobody's in particular.
+    /// A sentence on whether the meal is ordered for the child; nil if the menu is for no particular child.
     let state: String?
-    /// Ordering it for the child, or cancelling; nil when the kitchen cooks already, or it is none of the reader's.
+    /// The button that orders or cancels the meal; nil once ordering has closed or if the user may not order.
     let order: OrderButton?
     /// The names of its dishes in one line.
     let summary: String
-    /// The id of its row; nil where it is nobody's in particular.
+    /// The HTML id of the meal's row; nil if the menu is for no particular child.
     var row: String?
     var done: OrderDone?
-    /// The budget's part; nil where it has none.
+    /// A text on the budget's share of the price; nil if the budget pays nothing.
     var shares: String?
 
     init(_ meal: PublishedMeal, saysRation: Bool, state: String? = nil, order: OrderButton? = nil, diets: [Diet] = [], _ visit: Visit) {

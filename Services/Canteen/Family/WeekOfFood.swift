@@ -2,10 +2,10 @@ import Foundation
 import Kernel
 import Web
 
-/// What a child's own meals of a week give him, as one picture: a bar for each day, as high as its energy, parted by what the energy comes from.
+/// A bar chart of a child's meals in a week: a day's bar shows its energy, split into protein, fat and carbohydrates.
 ///
-/// A pure value: days and grams in, SVG out. Across it counts in percent, downwards in pixels, so that letters neither grow nor shrink with the
-/// width of the page.
+/// It only turns numbers into SVG. Horizontal positions are in percent and vertical ones in pixels, so that text keeps
+/// its size at any page width.
 struct WeekOfFood: Sendable, Equatable {
     struct OfDay: Sendable, Equatable {
         let day: Day
@@ -24,7 +24,7 @@ struct WeekOfFood: Sendable, Equatable {
             }
         }
 
-        /// The energy that each brings, a gram of fat nine kilocalories and the others four.
+        /// Each nutrient's CSS class and energy: 9 kcal per gram of fat, 4 per gram of protein or carbohydrates.
         fileprivate var sources: [(name: String, energy: Double)] {
             [("m-own", protein * 4), ("m-lunch", fat * 9), ("m-bal", carbohydrates * 4)]
         }
@@ -38,12 +38,12 @@ struct WeekOfFood: Sendable, Equatable {
         self.days = days
     }
 
-    /// The words of the picture, in the reader's language.
+    /// The chart's texts, in the user's language.
     struct Words {
         let title: String
-        /// «Пн».
+        /// Returns a day's short weekday name, such as «Пн».
         let weekday: (Day) -> String
-        /// A day in a sentence, for those who do not see it.
+        /// Describes a day's bar in a sentence, for screen readers.
         let sentence: (OfDay) -> String
     }
 
@@ -84,7 +84,7 @@ struct WeekOfFood: Sendable, Equatable {
         return drawing + "</svg>"
     }
 
-    /// A number with at most one decimal, with a point whatever the locale.
+    /// Formats a number with at most one decimal, with a point whatever the locale.
     private static func px(_ value: Double) -> String {
         let tenths = Int((value * 10).rounded())
         return tenths % 10 == 0 ? "\(tenths / 10)" : "\(tenths / 10).\(tenths % 10)"
@@ -92,7 +92,7 @@ struct WeekOfFood: Sendable, Equatable {
 }
 
 extension WeekOfFood {
-    /// The picture in the reader's words.
+    /// Returns the chart as SVG, with texts in the user's language.
     func svg(id: String, _ visit: Visit) -> String {
         let weekdays = [
             visit.tr("Mon"), visit.tr("Tue"), visit.tr("Wed"), visit.tr("Thu"), visit.tr("Fri"), visit.tr("Sat"), visit.tr("Sun"),

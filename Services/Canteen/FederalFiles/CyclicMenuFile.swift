@@ -6,9 +6,9 @@ import Spreadsheet
 struct CyclicMenuFile: Sendable {
     let school: String
     let group: FoodGroup
-    /// By the number of the day.
+    /// The group's meals, by the number of the day in the cycle.
     let days: [Int: [PublishedMeal]]
-    /// Who approved it, and from when it holds, as the school says.
+    /// The school's answers, which give who approved the menu and from when it is valid.
     let answers: FoodIndex
 
     init?(school: String, group: FoodGroup, cycle: CyclicMenu, answers: FoodIndex) {

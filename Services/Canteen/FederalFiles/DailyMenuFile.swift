@@ -8,7 +8,7 @@ struct DailyMenuFile: Sendable {
     let day: Day
     let meals: [PublishedMeal]
 
-    /// «90/30» is a portion with its sauce: the forms want one number.
+    /// Returns a portion's weight as the one number that the forms need: «90/30», a dish with sauce, gives 120.
     static func grams(_ written: String) -> Double? {
         let sum = written.split(separator: "/").compactMap { DraftDish.amount(String($0)) }.reduce(0, +)
         return sum > 0 ? sum : nil

@@ -3,12 +3,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Which days the federal monitoring can read, and until when a menu has to be there: at six in the evening of the weekday before.
+/// Finds the days that have files for the federal monitoring, and each menu's deadline: 18:00 on the weekday before.
 enum FederalDays {
     struct OneDay: Sendable, Equatable {
         let day: Day
         let deadline: Date
-        /// Those for whom there is a file.
+        /// The groups of pupils that have a menu file on this day.
         let groups: [FoodGroup]
 
         var isPublished: Bool { !groups.isEmpty }
@@ -28,7 +28,7 @@ enum FederalDays {
         }
     }
 
-    /// The first day to come that has no menu, although it has to be there today or should have been.
+    /// Returns the first coming day that has no menu although its deadline is today or has passed.
     static func missing(for school: SchoolRecord, at now: Date, in tx: borrowing Transaction) throws -> OneDay? {
         let today = school.zone.day(of: now)
         return try all(from: today + 1, through: today + 5, for: school, in: tx).first {

@@ -5,9 +5,9 @@ import Messaging
 import Postgres
 import Web
 
-/// What the kitchen tells the monitoring beside its menus.
+/// The kitchen's forms for the federal monitoring: days without meals, and the answers of the index file.
 struct FederalForm {
-    /// The names of the texts are the keys of ``FoodIndex``.
+    /// The fields of the index form; the text fields' names are the keys of ``FoodIndex``.
     struct IndexFields: Inputs {
         let position = Self.answer("position", .tr("Who approved the cyclic menu: position")).assisted(placeholder: .verbatim("директор"))
         let approver = Self.answer("approver", .tr("His name"))

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the federal monitoring of school meals reads of this school, and what it misses (BY-19).
+/// The page that lists a school's files for the federal monitoring of meals, and the missing ones (BY-19).
 struct FederalPage: Page {
     struct File: Encodable, Sendable, Equatable {
         let name: String
@@ -15,7 +15,7 @@ struct FederalPage: Page {
         let day: String
         let state: Tag
         let files: [File]
-        /// Where the menu is written, while it can be.
+        /// The address of the day's menu editor; nil if the menu is published or the day is over.
         let write: String?
     }
 
@@ -29,7 +29,7 @@ struct FederalPage: Page {
     static let path = "/canteen/kitchen/federal"
     let title: String
     let section = "menu"
-    /// How many days are missing, in a sentence.
+    /// A sentence that counts the days whose menu is overdue; nil if none is.
     let gaps: String?
     let saved: String?
     let folder: String
@@ -42,12 +42,12 @@ struct FederalPage: Page {
     let pauseFields: [Field]
     let approval: [Field]
     let questions: [Field]
-    /// Whether one of the answers has to be corrected.
+    /// Whether a field of the index form failed validation.
     let isIndexRefused: Bool
 }
 
 extension FederalPage {
-    /// Two weeks back, for what the robot compares, and a week ahead.
+    /// The days shown: two weeks back, which the monitoring's crawler compares, and one week ahead.
     private static let (back, ahead) = (14, 7)
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
@@ -94,7 +94,7 @@ extension FederalPage {
         let days: [FederalDays.OneDay]
         let breaks: [MealCalendar.Break]
         let index: FoodIndex
-        /// Those of the year that there are.
+        /// The names of the yearly files that exist: cyclic menus, calendar and index.
         let files: [String]
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {

@@ -9,8 +9,8 @@ import Web
 /// The folder `food` that the federal monitoring reads without signing in: `/canteen/food/{school}/2026-12-21-sm.xlsx`. The school's site
 /// shows it under its own `/food/`.
 ///
-/// A day's menu, the cyclic menu (`tm2026-sm`), the calendar that says which of its days is which date (`kp2026`), and the index of what else
-/// there is to read (`findex`).
+/// It holds the daily menus, the cyclic menu (`tm2026-sm`), the calendar that maps dates to days of the cycle
+/// (`kp2026`), and the index of the school's other resources (`findex`).
 enum FoodFolder {
     static func file(_ visit: Visit, _ database: Database) async throws -> Answer {
         let school = try visit.uuid("school")

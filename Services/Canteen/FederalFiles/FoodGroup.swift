@@ -8,7 +8,7 @@ enum FoodGroup: String, Sendable, CaseIterable {
 
     init(grade: Int) { self = grade <= 4 ? .primary : grade <= 9 ? .main : .senior }
 
-    /// A class in the middle of them.
+    /// A grade in the middle of the group, used to choose its meals.
     var grade: Int {
         switch self {
         case .primary: 3
@@ -17,7 +17,7 @@ enum FoodGroup: String, Sendable, CaseIterable {
         }
     }
 
-    /// As the form of a cyclic menu wants it.
+    /// The group's age range, as the federal form of a cyclic menu words it.
     var ages: String {
         switch self {
         case .primary: "7-11 лет"

@@ -2,13 +2,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a school tells the public about its meals, for the federal index `findex.xlsx`: by the cell in which its answer stands. Beside that, who
-/// approved the cyclic menu (`position`, `approver`, `from`).
+/// A school's answers for the federal index file `findex.xlsx`, keyed by the cell in which each stands.
+///
+/// The keys `position`, `approver` and `from` say who approved the cyclic menu and from when it is valid.
 struct FoodIndex: Sendable, Equatable {
     var answers: [String: String] = [:]
     var changedOn: Day?
 
-    /// Whether anything of the index itself is answered.
+    /// Whether any question of the index is answered, not counting the cyclic menu's approval.
     var isThere: Bool { answers.keys.contains { $0.hasPrefix("C") } || answers["waste"] != nil }
 
     subscript(_ name: String) -> String? { answers[name] }

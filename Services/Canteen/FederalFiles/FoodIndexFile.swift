@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Spreadsheet
 
-/// `findex.xlsx`: where a school's site has what parents may want to know of its meals.
+/// `findex.xlsx`: the federal index of links to what a school's site publishes about its meals.
 struct FoodIndexFile: Sendable {
     let school: String
     let index: FoodIndex
@@ -13,11 +13,11 @@ struct FoodIndexFile: Sendable {
         var number: Int?
         let name: String
         var note: String?
-        /// In English, for the page on which it is answered; nil where nothing is.
+        /// The English label of the row's field on the kitchen's page; nil for a row that takes no answer.
         var question: String?
     }
 
-    /// The form, word by word.
+    /// The rows of the federal form, in its exact wording.
     static let rows = [
         Row(
             row: 4, number: 1, name: "Положение и приказ о создании комиссии по контролю качества питания с участием родителей",

@@ -2,7 +2,7 @@ import Foundation
 
 /// The column «Раздел» of the federal forms of a menu.
 enum FoodSection {
-    /// The first entry with a word of the dish's name gives its section. A dish without such a word is the main course.
+    /// Keywords by section: the first entry that matches a dish's name wins, and no match means the main course.
     private static let words: [(words: [String], section: String, atBreakfast: String)] = [
         (["хлеб", "батон"], "хлеб бел.", "хлеб"), (["ржан", "черн"], "хлеб черн.", "хлеб"),
         (["чай", "кофе", "какао", "кисель", "компот", "сок", "напиток", "морс", "вода"], "напиток", "гор.напиток"),

@@ -15,7 +15,7 @@ struct MealCalendarFile: Sendable {
         (12, "декабрь"),
     ]
 
-    /// `A` for 0, `AF` for 31.
+    /// Returns a spreadsheet column's letters: `A` for 0, `AF` for 31.
     static func column(_ number: Int) -> String {
         let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ")
         return (number < 26 ? "" : String(letters[number / 26 - 1])) + String(letters[number % 26])

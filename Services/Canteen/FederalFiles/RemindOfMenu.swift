@@ -7,10 +7,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Says in time that the next day with meals has no menu, while the federal monitoring waits for it (BY-19).
+/// Publishes a reminder when the next day with meals has no menu and the federal deadline is near (BY-19).
 struct RemindOfMenu: RepeatedWork {
     static let name = "missing menus"
-    /// So long before the deadline: enough to write a menu.
+    /// How long before the deadline the reminder is published: enough to write a menu.
     static let ahead: TimeInterval = 3 * 3600
 
     let database: Database
@@ -55,8 +55,10 @@ struct RemindOfMenu: RepeatedWork {
         return true
     }
 
-    /// - Parameter day: whose menu has come; nil: whichever was missing.
-    /// - Returns: whether one was missing.
+    /// Ends a school's open reminder of a missing menu.
+    ///
+    /// - Parameter day: the day whose menu is no longer missing; nil for any day.
+    /// - Returns: whether such a reminder was open.
     @discardableResult
     static func settle(_ school: UUID, day: Day? = nil, in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
         let settled = try transaction.first(
@@ -69,7 +71,7 @@ struct RemindOfMenu: RepeatedWork {
         return true
     }
 
-    /// A page of all, for republishing.
+    /// Returns one page of all schools' reminders, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MenuDue] {
         try transaction.records(
             """

@@ -5,9 +5,11 @@ import Messaging
 import Postgres
 import Web
 
-/// Follows a change of a school's calendar or of its days without meals. Requests need no change: they are read through ``MealCalendar``.
+/// Handles a change of a school's calendar or of its days without meals.
+///
+/// Meal orders need no update, since they are read through ``MealCalendar``.
 enum WhenMealDaysChange {
-    /// Directory's queue. Open pages of portions are refreshed when a batch has been committed.
+    /// The consumer of Directory's events; after each committed batch it refreshes the open pages of portions.
     static var hearing: Hearing {
         let directory = DirectoryParts.hearing(
             queue: "canteen.directory",
@@ -30,7 +32,7 @@ enum WhenMealDaysChange {
 }
 
 extension StateBlock {
-    /// Stands in place of the menu, the request or the portions of a day off.
+    /// Returns the notice shown on a day off in place of the menu, the meal order or the portions.
     static func dayOff(_ visit: Visit) -> StateBlock {
         .empty(visit.tr("No meals on this day"), visit.tr("There are no lessons, or the kitchen is closed. Nothing is cooked or charged."))
     }

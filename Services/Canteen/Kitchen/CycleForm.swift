@@ -4,11 +4,11 @@ import Kernel
 import Postgres
 import Web
 
-/// What the kitchen does with its cyclic menu. Days that were made from it stay as they are.
+/// The kitchen's forms for editing the cyclic menu; drafts and menus already made from it do not change.
 struct CycleForm {
     struct RationFields: Inputs {
         let name = DraftForm.upload.ration
-        /// The ration whose cycle the new one begins as; without one it begins empty.
+        /// The ration whose cycle is copied to the new one; without it the new cycle starts empty.
         let original = CanteenInputs.offered("original", .tr("Begin with a copy of"))
     }
 
@@ -29,7 +29,7 @@ struct CycleForm {
     static let meal = MealFields()
     let database: Database
 
-    /// Leads to the cycle of one more ration.
+    /// Starts a cycle for another ration, empty or as a copy, and redirects to its page.
     func begin(_ visit: Visit) async throws -> Answer {
         let (typed, original) = try await visit.formReader().read(Self.ration.name, Self.ration.original)
         let name = try await database.transaction { tx -> String in

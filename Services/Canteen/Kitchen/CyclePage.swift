@@ -9,7 +9,7 @@ struct CyclePage: Page {
     struct Meal: Encodable, Sendable, Equatable {
         let title: String
         let dishes: String
-        /// Nil while a dish has none.
+        /// The meal's price; nil while one of its dishes has no price.
         let price: String?
     }
 
@@ -28,15 +28,15 @@ struct CyclePage: Page {
     static let template = "cycle/show"
     let title: String
     let section = "menu"
-    /// Nil while the school has no cycle and none is named.
+    /// The name of the ration shown; nil if the school has no rations to offer and the query names none.
     let ration: String?
     let rations: LinkRow
     let weeks: LinkRow
     let days: [DayRow]
-    /// Said of a week that the ration's cycle does not reach.
+    /// A note shown when the chosen week lies beyond the end of the ration's cycle.
     let beyond: String?
     let nothing: StateBlock
-    /// Of one more ration.
+    /// The fields of the form that adds a ration.
     let fields: [Field]
     let isFormOpen: Bool
     let deletes: Confirmation?

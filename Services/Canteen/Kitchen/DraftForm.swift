@@ -6,17 +6,17 @@ import Messaging
 import Postgres
 import Web
 
-/// What the kitchen does with a day's draft.
+/// The kitchen's forms for a day's draft menu: fill, edit, publish, withdraw and drop.
 struct DraftForm {
     struct CycleFields: Inputs {
         let day = CanteenInputs.day
-        /// The one that falls on the day when it is empty.
+        /// The day of the cycle to copy; if empty, the one that falls on `day`.
         let number = Input.whole("number", .tr("Day of the cycle"), in: 1...1000)
             .explained(.tr("The cyclic menu has nothing for this day.")).optional
     }
 
     struct UploadFields: Inputs {
-        /// Whose draft gets a day's menu; tomorrow's when it is empty.
+        /// The day whose draft receives an uploaded daily menu; tomorrow if empty.
         let day = CanteenInputs.day.optional
         let ration = Input.line("ration", .tr("Ration"), maximumLength: 80).ifEmpty(.tr("For whom is it? For example: 1-4 классы."))
             .assisted(placeholder: .verbatim("1-4 классы"))
@@ -33,7 +33,7 @@ struct DraftForm {
     let database: Database
     let outbox: Outbox
 
-    /// Takes a day of the cyclic menu; what the draft had is replaced.
+    /// Replaces the day's draft with a day of the cyclic menu.
     func compose(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         guard let day = reader[Self.cycle.day] else { throw Problem.badRequest }
@@ -50,7 +50,7 @@ struct DraftForm {
         return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day]))
     }
 
-    /// Saves one meal in the draft; the first change of a published day makes one.
+    /// Saves one meal in the day's draft; the first change to a published day creates the draft.
     func save(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), Self.meal)
         guard let day = reader[inputs.day], reader.has(inputs.key), let key = reader[inputs.key] else { throw Problem.badRequest }
@@ -110,7 +110,7 @@ struct DraftForm {
 }
 
 extension Visit {
-    /// The school in whose kitchen the reader works.
+    /// Returns the school in whose kitchen the user works.
     func kitchen(in tx: borrowing Transaction) throws -> SchoolRecord {
         guard let school = try Directory.schools(of: viewer, .editMenu, in: tx).first else { throw Problem.notFound }
         return school

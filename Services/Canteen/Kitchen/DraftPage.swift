@@ -19,18 +19,18 @@ struct DraftPage: Page {
         /// What is wrong with the price that was typed.
         let wrong: String?
         let wrongNutrients: String?
-        /// The name as the table draws it, and the cells behind it.
+        /// The field of the dish's name; `cells` has the other fields of the row.
         let head: Field
         let cells: [Field]
     }
 
     struct Block: Encodable, Sendable, Equatable {
         let id: String
-        /// As it stood when the page was made.
+        /// The meal's key (`DraftMeal.key`) when the page was rendered; empty for a new meal.
         let key: String
         let title: String
         let price: String
-        /// What keeps it from being served.
+        /// Why the meal cannot be published: it has no dishes, or a price is missing.
         let flaw: String?
         let isOpen: Bool
         let kind: Field
@@ -47,7 +47,7 @@ struct DraftPage: Page {
     let day: String
     let days: Pager
     let dayField: Field
-    /// «Черновик», or that families read it already.
+    /// The tag that says whether the day has a draft, a published menu or no menu.
     let state: Tag
     let blocks: [Block]
     /// Dishes that the kitchen has written before.
@@ -55,15 +55,15 @@ struct DraftPage: Page {
     /// The usual entries of the column «Раздел».
     let sections = FoodSection.usual
     let hasMeals: Bool
-    /// The menu of a past day cannot be changed.
+    /// Whether the day is in the past, so that its menu cannot be changed.
     let isOver: Bool
     let cycle: Field?
     let hint: String?
-    /// Said when nobody eats on the day, whatever is published.
+    /// A warning that the day has no meals, whatever menu is published.
     let dayOff: String?
     let canPublish: Bool
     let discards: Confirmation?
-    /// Takes the published menu back; nil if there is none, or if it must stay.
+    /// The dialog that withdraws the published menu; nil if there is none or it cannot be withdrawn.
     let withdraws: Confirmation?
     /// Why a published menu of today can no longer be withdrawn.
     let stays: String?
@@ -71,10 +71,10 @@ struct DraftPage: Page {
     let alarm: String?
     let upload: [Field]
     let list: Field
-    /// Whether the file or its ration has to be corrected.
+    /// Whether the upload form's file or ration failed validation.
     let isUploadRefused: Bool
     let loaded: LoadedMenuFile?
-    /// The published menu as a PDF; nil while there is none.
+    /// The address of the published menu's PDF; nil while no menu is published.
     let printed: String?
     let week: String
 }
@@ -86,7 +86,7 @@ extension DraftPage {
         let published = Input.tick("published", value: "1")
         let replaced = Input.tick("replaced", value: "1")
         let withdrawn = Input.tick("withdrawn", value: "1")
-        /// A file that was stored in one step.
+        /// The id of a menu file that was just imported without a preview.
         let list = Input.identifier("list")
     }
 
@@ -199,8 +199,10 @@ extension DraftPage {
 }
 
 extension DraftPage.Block {
-    /// A block for each meal, and one in which another is written. Forms of a page share names: only the one that was sent is shown again.
-    /// A meal that is gone meanwhile returns as a new one.
+    /// Returns an editing block for each meal, and one for a new meal.
+    ///
+    /// The forms share field names, so only the submitted one gets its input back. If its meal was deleted meanwhile,
+    /// the input appears as a new meal.
     static func all(of meals: [DraftMeal], _ form: FormRenderer, offersAnother: Bool = true, isOfCycle: Bool = false) -> [Self] {
         let (key, fresh) = (DraftForm.meal.key, FormRenderer(for: form.visit, typed: nil))
         let edited: String? = form.reader.flatMap { $0.has(key) ? $0[key] : nil }
@@ -209,7 +211,7 @@ extension DraftPage.Block {
             + (offersAnother || isNewEdited ? [Self(nil, meals.count, isNewEdited ? form : fresh, isOfCycle: isOfCycle)] : [])
     }
 
-    /// - Parameter meal: nil for the block in which one more is written.
+    /// - Parameter meal: nil for the block in which a new meal is entered.
     private init(_ meal: DraftMeal?, _ index: Int, _ form: FormRenderer, isOfCycle: Bool) {
         let (visit, inputs, known, flaws) = (form.visit, DraftForm.meal, meal?.dishes ?? [], meal?.flaws ?? [])
         let count = form.typed == nil ? min(known.count + (meal == nil ? 6 : 2), MealInputs.rows) : MealInputs.rows

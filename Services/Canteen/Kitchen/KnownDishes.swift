@@ -4,13 +4,13 @@ import Postgres
 
 /// The dishes of the cyclic menu and of recent days. To serve one again, the kitchen types only its name and price.
 struct KnownDishes: Sendable {
-    /// How long a dish is remembered that is in no cycle, in days.
+    /// For how many days after it was served a dish outside the cycle stays known.
     private static let remembered = 120
 
     private let dishes: [String: DraftDish]
-    /// By meal and name: bread is «хлеб» at breakfast and «хлеб бел.» at lunch.
+    /// Each dish's section, by meal and name: bread is «хлеб» at breakfast and «хлеб бел.» at lunch.
     private let sections: [[String]: String]
-    /// To choose from while typing.
+    /// The dishes' names, sorted, for autocompletion.
     let names: [String]
 
     init(of school: UUID, _ cycle: CyclicMenu, before day: Day, in transaction: borrowing Transaction) throws {
@@ -79,7 +79,9 @@ extension DraftDish {
         return (text.hasSuffix(".0") ? String(text.dropLast(2)) : text).replacing(".", with: ",")
     }
 
-    /// - Returns: false for what cannot be read so; then nothing is changed.
+    /// Sets protein, fat and carbohydrates from a text like «5,2/7,1/30»; an empty text clears them.
+    ///
+    /// - Returns: false if the text cannot be read; then nothing is changed.
     mutating func take(nutrients text: String) -> Bool {
         if text.isEmpty {
             (protein, fat, carbohydrates) = (nil, nil, nil)
@@ -92,6 +94,6 @@ extension DraftDish {
         return true
     }
 
-    /// Reads grams or kilocalories, with a comma or a point; nil for what is no possible figure.
+    /// Parses grams or kilocalories, with a comma or a point; nil for an invalid or impossible figure.
     static func amount(_ text: String) -> Double? { possible(Double(text.replacing(",", with: "."))) }
 }

@@ -4,7 +4,7 @@ import Web
 
 /// One meal of a day's draft, with the table of its dishes.
 struct MealInputs: Inputs {
-    /// More dishes than this has no meal.
+    /// The maximum number of dishes in a meal.
     static let rows = 14
     /// The key of errors that concern the whole meal rather than one field.
     static let whole = "meal"
@@ -18,7 +18,9 @@ struct MealInputs: Inputs {
     let shift = Input.line("shift", .tr("Shift"), maximumLength: 80).or("")
     let dish = DishInputs()
 
-    /// - Throws: `FieldErrors`, everything that is wrong at once.
+    /// Reads the meal from the submitted form.
+    ///
+    /// - Throws: `FieldErrors` with all validation errors at once.
     func meal(in reader: FormReader) throws -> DraftMeal {
         var errors = FieldErrors()
         let dishes = (0..<Self.rows).compactMap { dish.read(row: $0, in: reader, noting: &errors) }
@@ -47,7 +49,7 @@ struct DishInputs: Inputs {
     let allergens = Input.line("allergens-{row}", .tr("Allergens"), maximumLength: 120).or("")
     let section = Input.line("section-{row}", .tr("Section"), maximumLength: 80).assisted(suggestions: "sections").or("")
 
-    /// Nil for a row without a name: emptying the name and the price takes a dish off.
+    /// Reads the dish of one row; nil for a row without a name, so clearing name and price removes a dish.
     func read(row: Int, in reader: FormReader, noting errors: inout FieldErrors) -> DraftDish? {
         let (price, nutrients) = (price.row(row), nutrients.row(row))
         let name = reader.read(name.row(row), noting: &errors)

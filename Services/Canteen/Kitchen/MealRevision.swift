@@ -40,7 +40,9 @@ struct MealRevision {
         (self.meal, self.isDishReplaced) = (meal, isDishReplaced)
     }
 
-    /// The same dish as before. What was emptied stays empty, and kilocalories keep the decimals that the page does not show.
+    /// Returns an edited dish with the old values that the form cannot carry: decimals of kcal and an unsent section.
+    ///
+    /// Cells that were cleared stay empty.
     private static func edited(_ sent: DraftDish, was old: DraftDish) -> DraftDish {
         var dish = sent
         if sent.kilocalories == old.kilocalories?.rounded() { dish.kilocalories = old.kilocalories }
@@ -48,7 +50,7 @@ struct MealRevision {
         return dish
     }
 
-    /// Empties the cells that still say what they said of the old dish.
+    /// Returns the sent dish without the values left over from the old dish that it replaces.
     private static func withoutCells(of old: DraftDish, in sent: DraftDish, isPortionKnown: Bool) -> DraftDish {
         var dish = sent
         if isPortionKnown, sent.yieldGrams == old.yieldGrams { dish.yieldGrams = "" }

@@ -7,21 +7,21 @@ import Postgres
 import Tables
 import Web
 
-/// Brings a cyclic menu or a day's menu from a file: through a preview, or in one step for programs.
+/// Imports a cyclic menu or a day's menu from a file: through a preview, or in one step for programs.
 struct MenuFileForms {
     static let path = "/canteen/kitchen/cycle-lists"
     let database: Database
 
-    /// What was chosen beside a file.
+    /// The day and the ration chosen in the upload form.
     private struct Target {
         let day: Day
         let ration: String
 
-        /// As it is kept with the file.
+        /// The day and the ration as one string, stored with the uploaded file.
         var text: String { "\(day.iso) \(ration)" }
 
         var page: String { Routes.address("/canteen/kitchen/day", query: ["day": day]) }
-        /// Where another file is brought.
+        /// The address of the form for uploading another file.
         var upload: String { page + "#from-file" }
 
         init(day: Day, ration: String) { (self.day, self.ration) = (day, ration) }
@@ -76,7 +76,7 @@ struct MenuFileForms {
         }
     }
 
-    /// Stores a file at once. The page to which it leads names what was not used.
+    /// Imports a file without a preview and redirects to the day's page, which lists what was not used.
     func load(_ visit: Visit) async throws -> Answer {
         let (upload, file, target) = try await sent(visit)
         if !file.canBeStored, let bad = file.bad.first {
@@ -93,7 +93,7 @@ struct MenuFileForms {
         return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "saved": day == nil ? nil : "1", "list": named]))
     }
 
-    /// Keeps a file for its preview. Columns in doubt are asked about first.
+    /// Stores an upload and redirects to its preview, or first to the question about ambiguous columns.
     func bring(_ visit: Visit) async throws -> Answer {
         let (upload, file, target) = try await sent(visit)
         let id = try await database.transaction { try keep(upload, target, visit, in: $0) }
@@ -147,7 +147,7 @@ struct MenuFileForms {
             visit, about: kept.source, at: Self.address(of: kept.list.id), another: kept.target.upload, section: "menu", wrong: errors)
     }
 
-    /// Remembers what was said of the columns.
+    /// Saves the user's answers about what the file's columns mean.
     func name(_ visit: Visit) async throws -> Answer {
         let kept = try await kept(visit)
         try await kept.question.take(visit, about: kept.source, database)
@@ -155,7 +155,7 @@ struct MenuFileForms {
     }
 }
 
-/// What a file that was stored in one step has left out, for the page of the day.
+/// The report, on the day's page, of what an import without a preview has left out.
 struct LoadedMenuFile: Encodable, Sendable {
     let remarks: [String]
     /// The refused rows, each with its reason.

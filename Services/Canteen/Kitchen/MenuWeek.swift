@@ -6,14 +6,14 @@ import Postgres
 struct MenuWeek: Sendable {
     struct OneDay: Sendable {
         let day: Day
-        /// Whether children eat on it.
+        /// Whether the school serves meals on this day.
         let isFed: Bool
         let published: [DraftMeal]
         let draft: MenuDraft?
 
-        /// Whether somebody has published or begun its menu.
+        /// Whether the day has a published menu or a draft.
         var isWritten: Bool { draft != nil || !published.isEmpty }
-        /// Whether it has a draft in which nothing is missing.
+        /// Whether the day has a draft that is complete enough to publish.
         var isReady: Bool { draft.map { !$0.meals.isEmpty && $0.meals.allSatisfy(\.flaws.isEmpty) } ?? false }
     }
 
@@ -31,7 +31,9 @@ struct MenuWeek: Sendable {
         cycle = try CyclicMenu.of(school, in: transaction)
     }
 
-    /// Those of some rations for which a written day has no meal. A ration whose name says nothing of whom it is for feeds everybody.
+    /// Returns those of `rations` that have no meal in a day's draft or menu; empty if the day has neither.
+    ///
+    /// A ration whose name gives no grades or special group counts as feeding everybody.
     func lacking(of rations: [String], on one: OneDay) -> [String] {
         func isForAll(_ name: String) -> Bool { RationName.of(name).grades == nil && !RationName.of(name).isForFew }
         let written = Set((one.draft?.meals ?? one.published).map(\.ration)).map(cycle.ration(named:))

@@ -10,7 +10,7 @@ struct MenuWeekForm {
     struct Filling: Inputs {
         /// Any day of the week.
         let day = CanteenInputs.day
-        /// The one that falls on it when it is empty.
+        /// The week of the cycle to copy; if empty, the one that falls on `day`.
         let week = Input.whole("week", .tr("Week of the cycle"), in: 1...CyclicMenu.mostWeeks).optional
     }
 
@@ -24,7 +24,7 @@ struct MenuWeekForm {
     let database: Database
     let outbox: Outbox
 
-    /// Gives a draft to each open day. A day that is published or has a draft stays as it is.
+    /// Creates drafts from the cycle for the week's remaining meal days that have neither a menu nor a draft.
     func fill(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         guard let day = reader[Self.filling.day] else { throw Problem.badRequest }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A week of menus: how each day stands, filling the open ones from the cycle, and publishing the drafts.
+/// The kitchen's page of a week: each day's state, and the forms to fill days from the cycle and publish drafts.
 struct MenuWeekPage: Page {
     struct DayRow: Encodable, Sendable, Equatable {
         let date: String
@@ -13,11 +13,11 @@ struct MenuWeekPage: Page {
         let state: Tag
         /// The first dish of each meal.
         let dishes: String
-        /// Names the rations that its menu leaves out.
+        /// A sentence naming the rations that have no meal on this day.
         let lacking: String?
         /// Whether its draft can be published.
         let isReady: Bool
-        /// Proposed, unless publishing would replace a menu or feed a day off.
+        /// Whether the day is preselected for publishing: not if that would replace a menu or the day has no meals.
         let isTicked: Bool
     }
 
@@ -38,7 +38,7 @@ struct MenuWeekPage: Page {
     /// Which week of the cycle to take; nil when there is nothing to fill, or nothing to fill it from.
     let weekField: Field?
     let noCycle: StateBlock?
-    /// Names the rations that filling leaves out.
+    /// A sentence naming the rations that have no cycle and so are not filled.
     let leftOut: String?
     let canPublish: Bool
     let saved: String?

@@ -34,7 +34,7 @@ enum PrintedMenu {
         }
     }
 
-    /// Of several people in one role, whoever signs writes his name by hand.
+    /// Returns a role's signature line; the name is left blank, to be written by hand, unless one person has the role.
     private static func signature(_ title: String, _ role: Role, at school: UUID, in tx: borrowing Transaction) throws -> Paper.Signature {
         let names = try Directory.staff(ofSchool: school, roles: [role], in: tx).map(\.name.initials)
         return Paper.Signature(title, name: names.count == 1 ? names.joined() : "")
@@ -61,13 +61,13 @@ enum PrintedMenu {
             ], rows: blocks + (meals.count > 1 ? [whole] : []))
     }
 
-    /// In whole grams; empty if a portion is not given by weight.
+    /// Returns the dishes' total weight in whole grams; an empty cell if a portion is not given by weight.
     private static func weight(of dishes: [PublishedDish]) -> Paper.Cell {
         let known = dishes.compactMap { DraftDish.possible(DailyMenuFile.grams($0.yieldGrams)) }
         return known.count == dishes.count ? .number(Int(known.reduce(0, +).rounded())) : .empty
     }
 
-    /// Proteins, fats, carbohydrates, kilocalories and price of some dishes together. What none of them names stays empty.
+    /// Returns the dishes' totals of protein, fat, carbohydrates, kcal and price; a figure that no dish has is empty.
     private static func figures(of dishes: [PublishedDish]) -> [Paper.Cell] {
         func sum(_ column: [Double?], times scale: Double, as cell: (Int) -> Paper.Cell) -> Paper.Cell {
             let known = column.compactMap(DraftDish.possible)

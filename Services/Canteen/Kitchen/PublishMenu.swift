@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The kitchen publishes a day: all of it, or nothing while something is missing.
+/// Publishes a day's draft as its menu, whole; refuses if a meal lacks dishes or prices.
 struct PublishMenu {
     enum Refused: Error, Equatable {
         case noDraft

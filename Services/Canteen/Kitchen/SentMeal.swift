@@ -4,7 +4,7 @@ import Web
 struct SentMeal: Sendable {
     /// The meal's key when the page was made; empty for a new one.
     private let key: String
-    /// Nil when it is taken off.
+    /// The submitted meal; nil if the form removes it.
     var meal: DraftMeal?
     private let rows: [Int]
     private let twice: FieldErrors
@@ -18,7 +18,7 @@ struct SentMeal: Sendable {
         twice = FieldErrors([MealInputs.whole: reader.visit.tr("This ration has this meal already.")])
     }
 
-    /// Changes, adds or removes it among the meals of its day.
+    /// Replaces, adds or removes this meal in a day's `meals`.
     ///
     /// - Returns: whether a row holds another dish than before.
     func put(into meals: inout [DraftMeal], known: KnownDishes) throws -> Bool {

@@ -1,6 +1,6 @@
 import Postgres
 
-/// Wakes those who wait for a change, in every copy of the service.
+/// The channels that wake requests waiting for a change, in every instance of the service.
 enum CanteenNews {
     /// Wakes the tills that wait for the end of a sale.
     static let salesEnded = CommittedChanges(channel: "canteen_sales")

@@ -3,14 +3,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The menu that comes again every two weeks, or every four: by day of the cycle, a ration at a time.
+/// A school's menu that repeats every few weeks, usually two or four, stored by ration and day of the cycle.
 ///
-/// Which day of the cycle a date is follows from the weeks since the one with 1 September, as in the federal calendar of meals: the first
-/// Monday is 1, the second 6. The kitchen may take another one.
+/// A date's day of the cycle is counted from the week of 1 September, as in the federal calendar of meals: the first
+/// Monday is 1, the second 6. The kitchen may choose another day.
 struct CyclicMenu: Sendable {
     static let mostWeeks = 8
 
-    /// By the number of the day: Monday to Friday count five to a week; Saturday and Sunday of week 1 are 106 and 107.
+    /// The meals by day number: Monday to Friday count five to a week; week 1's Saturday and Sunday are 106 and 107.
     let days: [Int: [DraftMeal]]
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> CyclicMenu {
@@ -21,10 +21,10 @@ struct CyclicMenu: Sendable {
 
     var weeks: Int { days.keys.map { Self.day(of: $0).week }.max() ?? 0 }
 
-    /// Those of its days, in their order.
+    /// The numbers of the cycle's days, in calendar order.
     var numbers: [Int] { days.keys.sorted { Self.day(of: $0) < Self.day(of: $1) } }
 
-    /// Nil outside a cycle.
+    /// Returns the day number for a week and a weekday; nil if either is out of range.
     static func number(week: Int, weekday: Int) -> Int? {
         guard (1...mostWeeks).contains(week), (1...7).contains(weekday) else { return nil }
         return weekday <= 5 ? (week - 1) * 5 + weekday : week * 100 + weekday
@@ -38,7 +38,7 @@ struct CyclicMenu: Sendable {
         visit.tr("week %@, day %@", day(of: number).week, day(of: number).weekday)
     }
 
-    /// Those that have a cycle, the youngest first.
+    /// The names of the rations that have a cycle, lowest grades first.
     var rations: [String] {
         Set(days.values.joined().map(\.ration)).sorted { one, other in
             (RationName.of(one).grades?.lowerBound ?? .max, one) < (RationName.of(other).grades?.lowerBound ?? .max, other)
@@ -50,7 +50,7 @@ struct CyclicMenu: Sendable {
         CyclicMenu(days: days.mapValues { $0.filter { $0.ration == ration } }.filter { !$0.value.isEmpty })
     }
 
-    /// The name under which a typed ration is kept: that of a known one, however it is spelt.
+    /// Returns the known ration that a typed name matches, ignoring case and punctuation, or else the typed name.
     func ration(named typed: String) -> String {
         func key(_ name: String) -> String { name.foldedLine.filter { $0.isLetter || $0.isNumber } }
         let known = rations
@@ -63,9 +63,9 @@ struct CyclicMenu: Sendable {
         return first.monday.days(until: day.monday) / 7 % weeks + 1
     }
 
-    /// Nil without a cycle.
+    /// Returns the number of the cycle's day that falls on a date; nil without a cycle.
     ///
-    /// - Parameter chosen: another week than the one in which the day lies.
+    /// - Parameter chosen: a week of the cycle to use instead of the date's own.
     func number(of day: Day, inWeek chosen: Int? = nil) -> Int? {
         guard let week = chosen ?? week(of: day) else { return nil }
         // On a Saturday without a menu of its own one eats as on a Friday.
@@ -73,7 +73,7 @@ struct CyclicMenu: Sendable {
             ?? (week - 1) * 5 + min(day.weekday, 5)
     }
 
-    /// What all rations have on a day of the cycle. A ration with fewer weeks than the others begins again.
+    /// Returns all rations' meals on a day of the cycle; a ration with fewer weeks than the others starts over.
     func meals(of number: Int) -> [DraftMeal] {
         let (week, weekday) = Self.day(of: number)
         guard week <= weeks, Self.number(week: week, weekday: weekday) == number else { return [] }
@@ -82,7 +82,7 @@ struct CyclicMenu: Sendable {
         }
     }
 
-    /// The day as the federal calendar of meals counts it: with Saturdays in the cycle, 6 is the first Saturday.
+    /// Returns a date's day number in the federal calendar of meals: with Saturdays in the cycle, 6 is the first one.
     func place(of day: Day) -> Int? {
         let length = max(5, days.keys.map { Self.day(of: $0).weekday }.max() ?? 0)
         return number(of: day).map(Self.day).map { ($0.week - 1) * length + $0.weekday }
@@ -94,7 +94,7 @@ struct CyclicMenu: Sendable {
         return Set(served).subtracting(rations + [""]).sorted()
     }
 
-    /// Whoever changes a school's cycle waits for the others who do.
+    /// Locks the school's cyclic menu against other changes until the transaction ends.
     static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext(current_schema() || '.cycle_day'), hashtext(\(school.text)))")
     }

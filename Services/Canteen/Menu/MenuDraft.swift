@@ -12,7 +12,7 @@ struct DraftDish: Codable, Sendable, Equatable {
     var fat: Double?
     var carbohydrates: Double?
     var recipe = ""
-    /// Nil in what was written before anybody asked for it.
+    /// The dish's allergens; nil if the form or file that the dish came from had no such field.
     var allergens: String?
     /// «Раздел» of the federal forms; nil where the school has named none.
     var section: String?
@@ -28,11 +28,11 @@ struct DraftMeal: Codable, Sendable, Equatable {
     var shift: String
     var dishes: [DraftDish]
 
-    /// Two of the same are one meal.
+    /// Identifies a meal within a day, by kind, ration and shift.
     var key: String { "\(kind.rawValue)|\(ration)|\(shift)" }
     var price: Money { dishes.compactMap(\.price).total }
 
-    /// What keeps it from being served; a lunch without its main dish's price would be sold for the rest of it.
+    /// A reason why a meal cannot be published; a dish without a price would make the meal sell too cheaply.
     enum Flaw: Sendable, Equatable {
         case noDishes
         case noPrice(String)
@@ -72,7 +72,7 @@ extension DraftMeal {
 struct MenuDraft: Sendable, Equatable {
     var meals: [DraftMeal]
 
-    /// A dish that costs more in one ration than in another, for the same portion; the kitchen may have mistyped one of them.
+    /// The names of dishes that have different prices for the same portion, which may be a typing error.
     var unequalPrices: [String] {
         var prices: [String: Set<Money>] = [:]
         for dish in meals.flatMap(\.dishes) {
@@ -91,7 +91,7 @@ struct MenuDraft: Sendable, Equatable {
         ).map { MenuDraft(meals: $0.value) }
     }
 
-    /// The drafts of some days; a day without one is missing.
+    /// Returns a school's drafts in a period by day; a day without a draft has no entry.
     static func of(_ school: UUID, from first: Day, until last: Day, in transaction: borrowing Transaction) throws -> [Day: MenuDraft] {
         let rows = try transaction.rows(
             "select day, meals from menu_draft where school_id = \(school) and day between \(first) and \(last)", as: Day.self,
@@ -99,7 +99,9 @@ struct MenuDraft: Sendable, Equatable {
         return Dictionary(rows.map { day, meals in (day, MenuDraft(meals: meals.value)) }, uniquingKeysWith: { $1 })
     }
 
-    /// - Returns: false where the day has a draft that is not to be replaced.
+    /// Stores the draft of a school's day.
+    ///
+    /// - Returns: false if the day already has a draft and `isReplacing` is false.
     @discardableResult
     func save(
         _ school: UUID, on day: Day, by person: UUID, isReplacing: Bool = true, in transaction: borrowing Transaction, at now: Date
@@ -123,6 +125,6 @@ struct MenuDraft: Sendable, Equatable {
 }
 
 extension DraftDish {
-    /// Nil for a figure that is negative or too large for any dish.
+    /// Returns the figure, or nil if it is negative or too large for any dish.
     static func possible(_ figure: Double?) -> Double? { figure.flatMap { $0 >= 0 && $0 < 100_000 ? $0 : nil } }
 }

@@ -1,20 +1,21 @@
 import Foundation
 import Synchronization
 
-/// What the name of a ration says of whom it is cooked for: «1-4 классы», «12 лет и старше», «ОВЗ».
+/// The grades or special group that a ration is for, parsed from its name: «1-4 классы», «12 лет и старше», «ОВЗ».
 struct RationName: Sendable, Equatable {
-    /// Nil where the name speaks of no grades.
+    /// The grades that the ration is for; nil if its name gives neither grades nor ages.
     let grades: ClosedRange<Int>?
-    /// Cooked for children whom the school names one by one.
+    /// Whether the ration is only for children whom the school assigns individually, such as «ОВЗ».
     let isForFew: Bool
 
     private static let few = ["овз", "льгот", "диет", "диабет", "целиак", "малоимущ", "многодет", "инвалид", "сво", "аллерг"]
 
-    /// What was read of names before.
+    /// The cache of parsed names.
     private static let known = Mutex<[String: RationName]>([:])
 
-    /// The same for whoever asks often: a menu's few names are looked at for every child of a school and every day of a week, and reading one
-    /// takes far longer than remembering it.
+    /// Parses a name through a cache.
+    ///
+    /// A menu's few names are needed for every child and every day of a week, and parsing is far slower than a lookup.
     static func of(_ name: String) -> RationName {
         known.withLock { known in
             if let read = known[name] { return read }

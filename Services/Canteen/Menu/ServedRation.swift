@@ -7,10 +7,10 @@ struct ServedRation: Sendable, Hashable {
     let ration: String
     let shift: String
 
-    /// As people choose it: «1-4 классы, первая смена».
+    /// The ration and shift as shown to users: «1-4 классы, первая смена».
     var title: String { [ration, shift].filter { !$0.isEmpty }.joined(separator: ", ") }
 
-    /// What the school's menus have had for a month and will have.
+    /// Returns the rations and shifts in the school's menus from 30 days before `day` onwards.
     static func all(of school: UUID, around day: Day, in transaction: borrowing Transaction) throws -> [ServedRation] {
         try transaction.records(
             """
@@ -33,6 +33,6 @@ extension ServedRation {
         try transaction.record("select ration, shift from class_ration where class_id = \(schoolClass)", as: ServedRation.self)
     }
 
-    /// How a form names it.
+    /// The value that identifies the ration and shift in a form.
     var key: String { "\(ration)|\(shift)" }
 }

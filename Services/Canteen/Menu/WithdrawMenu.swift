@@ -10,7 +10,7 @@ import Postgres
 struct WithdrawMenu {
     enum Refused: Error, Equatable {
         case isOver
-        /// Children have eaten from it: it can only be corrected.
+        /// Meals of the day are already sold, so the menu can only be corrected.
         case isSold
     }
 
@@ -53,9 +53,9 @@ struct WithdrawMenu {
         return isSold ?? false
     }
 
-    /// Lets a menu that is published again go on from the version of its withdrawal.
+    /// Continues a republished menu's version from the version of its withdrawal.
     ///
-    /// - Returns: its version now; nil if it was not withdrawn.
+    /// - Returns: the menu's new version; nil if it had not been withdrawn.
     static func resume(_ menu: UUID, in transaction: borrowing Transaction) throws -> Int64? {
         try transaction.first(
             """

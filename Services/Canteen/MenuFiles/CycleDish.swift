@@ -9,7 +9,7 @@ struct CycleDish {
     let shift: String
     let dish: DraftDish
 
-    /// The meals of each day, and the rows whose days lie beyond a cycle.
+    /// Groups dishes into meals by day number; rows whose days lie beyond the longest cycle are returned as bad.
     static func days(
         _ dishes: [CycleDish], ration: String, noting account: inout CellAccount
     ) -> (days: [Int: [DraftMeal]], bad: [ImportMenu.BadLine]) {
@@ -31,7 +31,7 @@ struct CycleDish {
         return (days, bad)
     }
 
-    /// The shift of a meal: that of its column, else that of its name.
+    /// Returns a row's shift: from the shift column, or else from the meal's name. Throws if the two differ.
     static func shift(_ cell: String, of meal: WrittenMeal, line: Int) throws(ImportMenu.BadLine) -> String {
         guard cell.count <= 80 else { throw .init(line: line, why: Sentence("A ration and a shift are named in up to 80 letters.")) }
         guard !cell.isEmpty else { return meal.shift }

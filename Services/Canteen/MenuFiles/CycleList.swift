@@ -3,7 +3,7 @@ import Tables
 
 /// A cyclic menu as a list: `day_no,meal,dish,yield_g,price_rub,kcal,…,recipe_no`, one dish a row, for one ration.
 struct CycleList: Sendable {
-    /// The week, the day and the meal may be named beside their first dish only.
+    /// The list's columns; the week, the day and the meal need only be written beside their first dish.
     static let kind = TableKind(
         "cycle",
         [
@@ -43,7 +43,7 @@ struct CycleList: Sendable {
         (self.days, self.bad, self.account) = (days, (bad + beyond).sorted { $0.line < $1.line }, account)
     }
 
-    /// What a row without a dish names; nil unless all of it is understood.
+    /// Returns the week, day, meal or shift that a row without a dish sets, by column key; nil if a cell is unreadable.
     private static func title(_ row: Table.Row) -> [String: String]? {
         let (week, day, meal) = (row["week"], row["day_no"], row["meal"])
         guard week.isEmpty || WrittenCycleDay.week(week) != nil, meal.isEmpty || WrittenMeal(meal) != nil,

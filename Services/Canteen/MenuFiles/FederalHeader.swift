@@ -3,7 +3,7 @@ import Tables
 
 /// The header of a federal form. Columns are found by how their titles begin: schools add and take away rows and columns.
 struct FederalHeader {
-    /// With the keys of a menu's list. A title may go on after any of these.
+    /// The known columns, under the same keys as in an imported menu list; titles are matched by prefix.
     static let kind = TableKind(
         "federal",
         [
@@ -16,23 +16,25 @@ struct FederalHeader {
             .init("recipe_no", "№ рецептуры", "№ рец.", "№ рец"), .init("allergens", "аллергены"),
         ])
     private static let beginnings = kind.columns.flatMap { column in column.titles.map { (title: $0.foldedLine, key: column.key) } }
-    /// Below «Пищевые вещества», as the form of SanPiN has them.
+    /// The one-letter titles below «Пищевые вещества» in the SanPiN form, with their full words.
     private static let nutrients = ["б": "белки", "ж": "жиры", "у": "углеводы"]
 
-    /// The indices of its one or two rows in the sheet.
+    /// The indices of the header's one or two rows in the sheet.
     let rows: ClosedRange<Int>
     let titles: [String]
-    /// By the key of a field, its column.
+    /// Each field's column index, by field key.
     private(set) var places: [String: Int] = [:]
     /// Why a column with a known title is not used.
     private(set) var reasons: [Int: Sentence] = [:]
-    /// The fields that two columns could fill.
+    /// A remark for each field that two columns could fill.
     private(set) var doubts: [Sentence] = []
-    /// By their titles, the field of the columns in doubt: the question about columns knows no title by its beginning.
+    /// The field key of each ambiguous column, by full title, since the question about columns matches no prefixes.
     private(set) var rivals: [String: String] = [:]
 
-    /// - Parameter said: by title, what the school has said of its columns.
-    /// - Returns: nil where none of the first rows names a meal and a dish.
+    /// Finds the header among the first 20 rows of a sheet.
+    ///
+    /// - Parameter said: the field keys that the school has assigned to column titles.
+    /// - Returns: nil if none of those rows has titles for a meal and a dish.
     init?(of sheet: Sheet, said: [String: String]) {
         let said = Dictionary(said.map { ($0.key.foldedLine, $0.value) }) { first, _ in first }
         func claims(_ titles: [String]) -> [(rank: Int, column: Int, key: String)] {
@@ -44,7 +46,9 @@ struct FederalHeader {
                 return Self.beginnings.first { title.hasPrefix($0.title) }.map { (2, column, $0.key) }
             }.sorted { $0 < $1 }
         }
-        /// «Приём пищи, наименование блюда», where no other column has dishes: each meal is a row above its own.
+        /// Returns the column that holds both meals and dishes («Приём пищи, наименование блюда»), if any.
+        ///
+        /// In it, each meal is a row above its dishes. Nil if another column has the dishes.
         func sharedColumn(_ titles: [String]) -> Int? {
             let all = claims(titles)
             guard !all.contains(where: { $0.key == "dish" }) else { return nil }

@@ -7,7 +7,7 @@ import Tables
 /// A cycle may go on in further sheets. A sheet with days that were read already is another menu, and is named as not used.
 struct FederalMenu: Sendable {
     enum Days: Sendable, Equatable {
-        /// By the numbers of ``CyclicMenu``.
+        /// A cyclic menu's meals, by the day numbers of ``CyclicMenu``.
         case cycle([Int: [DraftMeal]])
         case day([DraftMeal])
     }
@@ -18,13 +18,15 @@ struct FederalMenu: Sendable {
     /// The rows of dishes that are left out.
     let bad: [(line: ImportMenu.BadLine, dish: String)]
     let account: CellAccount
-    /// The fields that two columns could fill.
+    /// A remark for each field that two columns could fill.
     let doubts: [Sentence]
-    /// By their titles, the field of the columns in doubt.
+    /// The field key of each ambiguous column, by its title.
     let rivals: [String: String]
     let hasPrices: Bool
 
-    /// - Parameter said: by title, what the school has said of its columns.
+    /// Reads a menu from a workbook's sheets.
+    ///
+    /// - Parameter said: the field keys that the school has assigned to column titles.
     /// - Returns: nil for a file that is none of these forms.
     init?(_ sheets: [Sheet], ration: String, said: [String: String] = [:]) {
         var forms = sheets.map { FederalSheet($0, said: said, isOneOfSeveral: sheets.count > 1) }

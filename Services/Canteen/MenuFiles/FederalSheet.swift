@@ -2,32 +2,32 @@ import Foundation
 import Kernel
 import Tables
 
-/// One sheet of a federal form: its dishes, and an account of all other cells.
+/// One sheet of a federal form: its dishes, and a report of the cells that were not used.
 struct FederalSheet {
     private let sheet: Sheet
-    /// Empty where the file has one sheet.
+    /// The sheet's name for messages; empty if the file has only one sheet.
     private let name: String
     let header: FederalHeader
     /// The rows that only name a day or a week, by their index.
     private var titles: [Int: CycleTitle] = [:]
     private(set) var isCycle = false
-    /// Those of a day's menu are on day 1.
+    /// The dishes read; in a daily menu all are on day 1.
     private(set) var dishes: [CycleDish] = []
     private(set) var date: Day?
     private(set) var bad: [(line: ImportMenu.BadLine, dish: String)] = []
     private(set) var account = CellAccount()
     private var used: Set<Sheet.Place> = []
-    /// What titles, and the columns that name their value once for a block, have said last.
+    /// The latest week, day, shift and meal read, by field key; they apply to the rows below.
     private var last: [String: String] = [:]
 
     private var places: [String: Int] { header.places }
 
-    /// The days that its name and its titles say.
+    /// The days named by the sheet's name and by its title rows.
     var titledDays: [WrittenCycleDay] {
         (titles.values + [CycleTitle(sheet.name)].compactMap(\.self)).compactMap { $0.day.flatMap { WrittenCycleDay(day: $0, week: nil) } }
     }
 
-    /// The days of a cycle that it would fill by itself.
+    /// The numbers of the cycle's days that this sheet would fill if read alone.
     var numbers: Set<Int> {
         var unheard = CellAccount()
         return Set(WrittenCycleDay.numbers(of: dishes.map(\.day), noting: &unheard).compactMap(\.self))
@@ -73,7 +73,7 @@ struct FederalSheet {
 
     // MARK: Above the dishes
 
-    /// The date behind «День», or in the same cell, and the columns that say it.
+    /// Returns the date in or after a row's label cell («День», «Дата», «Меню на»), and the columns of both.
     private static func date(in row: Sheet.Row) -> (day: Day, columns: [Int])? {
         let filled = row.cells.indices.filter { !row[$0].isEmpty }
         guard let label = filled.first(where: { cell in ["день", "дата", "меню на"].contains { row[cell].lowercased().hasPrefix($0) } })
@@ -176,7 +176,9 @@ struct FederalSheet {
         for row in rest { use(row.cells.indices, of: row) }
     }
 
-    /// The blank form repeats week and day by formulas; one without a value leaves them as they were.
+    /// Remembers a row's week, day, shift and meal for the rows below.
+    ///
+    /// The blank form repeats week and day by formulas; a formula without a value keeps the previous one.
     private mutating func readBlock(_ row: Sheet.Row) {
         for key in ["week", "day_no", "shift", "meal"] {
             guard let column = places[key], !row[column].isEmpty else { continue }
@@ -191,7 +193,7 @@ struct FederalSheet {
         }
     }
 
-    /// - Returns: the meal that has got the dish.
+    /// Reads a row's dish into `dishes` and returns the kind of its meal.
     private mutating func readDish(_ row: Sheet.Row) throws(ImportMenu.BadLine) -> MealKind {
         func refusal(_ why: Sentence) -> ImportMenu.BadLine { ImportMenu.BadLine(line: row.number, why: why) }
         if let fault = Sheet.fault(of: cell("dish", row)) { throw refusal(fault) }

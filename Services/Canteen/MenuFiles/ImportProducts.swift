@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Tables
 
-/// The buffet's price list: `name,price,group,allergens`. What it does not name stays on sale.
+/// Imports the buffet's price list (`name,price,group,allergens`); products not on the list stay on sale.
 struct ImportProducts: Sendable {
     struct Listed: Sendable {
         let name: String
@@ -15,7 +15,7 @@ struct ImportProducts: Sendable {
     let school: UUID
     private(set) var products: [Listed] = []
     private(set) var bad: [ImportMenu.BadLine]
-    /// The cells that are stored nowhere although their rows are not refused, and what was guessed.
+    /// The report of the cells ignored in accepted rows, and of the guesses made.
     private(set) var account: CellAccount
 
     init(_ table: NamedRows, school: UUID) {
@@ -42,7 +42,7 @@ struct ImportProducts: Sendable {
         }
     }
 
-    /// - Returns: how many products are new or changed, and the lines that are none.
+    /// - Returns: how many products are new or changed, and the refused lines.
     func run(in transaction: borrowing Transaction) throws -> (changed: Int, bad: [ImportMenu.BadLine]) {
         var changed = 0
         let names = try Product.names(of: school, in: transaction)

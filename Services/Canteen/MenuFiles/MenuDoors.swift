@@ -8,7 +8,7 @@ import Web
 extension ListDoor {
     private static let kitchen = [Home("menu", "Menu", "/canteen/kitchen")]
 
-    /// Where the kitchen brings its menus.
+    /// The endpoint at which the kitchen imports its menus.
     static let menus = ListDoor(
         "/canteen/schools/{school}/menu-lists", .editMenu, from: kitchen,
         .init(
@@ -43,7 +43,7 @@ extension ListDoor {
             stored: bringing.isLook ? stored : [])
     }
 
-    /// Where the kitchen brings the buffet's prices.
+    /// The endpoint at which the kitchen imports the buffet's prices.
     static let products = ListDoor(
         "/canteen/schools/{school}/price-lists", .editMenu, from: kitchen,
         .init(

@@ -5,18 +5,18 @@ import Postgres
 import Tables
 import Web
 
-/// A file that the kitchen brings on the page of a day: a ration's cyclic menu, or a day's menu for the draft.
+/// A file that the kitchen uploads on a day's page: a ration's cyclic menu, or a daily menu for the draft.
 struct MenuFile: Sendable {
     let days: FederalMenu.Days
     let ration: String
     private(set) var date: Day?
     let bad: [ListOutcome.BadRow]
     private(set) var account: CellAccount
-    /// A list is stored whole or not at all; of a federal form the readable rows are stored.
+    /// Whether the file is a plain list, stored whole or not at all; of a federal form the readable rows are stored.
     let isList: Bool
-    /// As what its columns are asked about.
+    /// The kind of table used when the user is asked what the file's columns mean.
     let question: ColumnQuestion.Kind
-    /// Where two columns could fill one field, or one column two.
+    /// Remarks on where two columns could fill one field, or one column two fields.
     let doubts: [Sentence]
 
     /// Reads a file on a background thread.
@@ -65,10 +65,10 @@ struct MenuFile: Sendable {
 
     var canBeStored: Bool { !meals.isEmpty && (bad.isEmpty || !isList) }
 
-    /// What the file stores, what it leaves out, and what was guessed.
+    /// Returns a report of what the file stores, what it leaves out, and what was guessed.
     ///
     /// - Parameters:
-    ///   - day: whose draft gets a day's menu.
+    ///   - day: the day whose draft receives a daily menu.
     ///   - title: names a day of the cycle in a preview, which lists the dishes.
     func outcome(for day: Day, listing title: ((Int) -> String)? = nil) -> ListOutcome {
         let meals = meals
@@ -111,10 +111,10 @@ struct MenuFile: Sendable {
 }
 
 extension ListOutcome.Stored {
-    /// `16,13`, of a price.
+    /// Formats a price with a decimal comma: `16,13`.
     static func shown(_ price: Money) -> String { "\(price.kopecks / 100),\(price.kopecks % 100 / 10)\(price.kopecks % 10)" }
 
-    /// A line for each dish of a meal.
+    /// Returns a preview row for each dish of a meal.
     static func dishes(of meal: DraftMeal, on day: String) -> [ListOutcome.Stored] {
         meal.dishes.map { dish in
             let kilocalories = dish.kilocalories.map { $0 == $0.rounded() ? "\(Int($0))" : CellValue.decimal.shown("\($0)") }

@@ -1,8 +1,8 @@
 import Tables
 
-/// What the columns of a kitchen's lists are called, by us and by kitchens.
+/// The columns of the kitchen's imported lists, with their keys and the titles that kitchens use.
 enum MenuLists {
-    /// A meal may be named beside its first dish only, and so may ration, shift and date.
+    /// The columns of menus by date; meal, ration, shift and date need only be written beside their first dish.
     static let menu = TableKind(
         "menu",
         [

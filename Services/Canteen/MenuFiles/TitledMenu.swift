@@ -9,13 +9,13 @@ enum TitledMenu {
         MenuLists.menu.columns.map { (column: TableKind.Column) -> TableKind.Column in
             column.key == "date" ? TableKind.Column("date", titles: column.titles, value: .day) : column
         })
-    /// The words behind which a date is the menu's own. The date of an approval or the end of a period has others.
+    /// The words that mark the following date as the menu's own, unlike a date of approval or the end of a period.
     private static let labels: Set<String> = ["на", "меню", "дата", "день"]
     private static let weekdays: Set<String> = [
         "понедельник", "вторник", "среда", "среду", "четверг", "пятница", "пятницу", "суббота", "субботу", "воскресенье",
     ]
 
-    /// The rows of any list of daily menus, for the command.
+    /// Reads a file of daily menus, dated by a column or by its title, for the command `import-menu`.
     static func rows(_ data: Data, name: String) throws -> NamedRows {
         guard let file = try? TableFile(data, name: name), let list = dated(file) else {
             return try NamedRows(data, name: name, as: MenuLists.menu)
@@ -23,9 +23,9 @@ enum TitledMenu {
         return NamedRows(try Table(list, as: [MenuLists.menu]))
     }
 
-    /// The list with a column of dates added.
+    /// Returns the file with a date column added, filled from the date in its title.
     ///
-    /// - Returns: nil where it has such a column, names no day, or could be of several days.
+    /// - Returns: nil if the file has a date column, names no day, or could cover several days.
     static func dated(_ file: TableFile) -> TableFile? {
         guard let grids = try? file.grids() else { return nil }
         let sheets = grids.filter { !$0.rows.isEmpty }
@@ -48,7 +48,9 @@ enum TitledMenu {
         return TableFile(file, rows: list, damage: damage, leftOut: leftOut(of: table, title: title, day: day))
     }
 
-    /// The account without the columns, which are judged when the list is read with the school's names for them.
+    /// Returns the table's report of unused cells and guesses, without the entries about columns.
+    ///
+    /// Columns are judged later, when the list is read with the school's own column titles.
     private static func leftOut(of table: Table, title: Sheet.Row, day: Day) -> CellAccount {
         var account = CellAccount()
         let titlePlace = table.place(ofLine: title.number)
@@ -75,7 +77,7 @@ enum TitledMenu {
         return text.split(whereSeparator: { $0.isWhitespace || marks.contains($0) }).map { String($0) }
     }
 
-    /// The dates among some words, each with the place of its first word. A number or a yield like `30/10/15` is none.
+    /// Returns the dates among words, each with its first word's index; numbers and yields (`30/10/15`) are skipped.
     private static func days(in words: [String]) -> [(place: Int, day: Day)] {
         var found: [(place: Int, day: Day)] = []
         for (place, word) in words.enumerated() where word.first?.isNumber == true && !word.contains("/") {

@@ -4,11 +4,11 @@ import Tables
 
 /// A day of a cyclic menu as a file writes it: week 2 and day 1, day 6 of ten, «понедельник», «II неделя».
 struct WrittenCycleDay: Sendable, Hashable {
-    /// Nil where the file names none.
+    /// The week of the cycle; nil if the file names none.
     var week: Int?
-    /// Of the week, or counted through the cycle: only the whole file tells.
+    /// The day's number, within the week or through the whole cycle; only the whole file shows which.
     var number: Int
-    /// Whether the day was named and not counted.
+    /// Whether the day was written as a weekday's name rather than as a number.
     var isNamed = false
 
     private static let ordinals = [
@@ -80,7 +80,7 @@ struct WrittenCycleDay: Sendable, Hashable {
         return index.map { $0 + 1 }
     }
 
-    /// The numbers under which ``CyclicMenu`` keeps the days of a file's rows; nil for a day that lies in no week of a cycle.
+    /// Returns the ``CyclicMenu`` day number for each of a file's days; nil for a day outside the weeks of a cycle.
     static func numbers(of days: [WrittenCycleDay], noting account: inout CellAccount) -> [Int?] {
         let counted = Dictionary(grouping: days.filter { !$0.isNamed }) { $0.week ?? 0 }.mapValues { Set($0.map(\.number)) }
         let all = counted.values.reduce(into: Set<Int>()) { $0.formUnion($1) }
@@ -110,7 +110,7 @@ struct WrittenCycleDay: Sendable, Hashable {
 /// A row or the name of a sheet that says nothing but the day or the week of what follows: «День 3», «Неделя: вторая».
 struct CycleTitle {
     let week: Int?
-    /// The words that name it.
+    /// The words that name the day; nil if the title names only a week.
     let day: String?
 
     init?(_ text: String) {

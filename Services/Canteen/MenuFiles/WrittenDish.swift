@@ -6,7 +6,7 @@ import Tables
 enum WrittenPrice {
     /// Reads «35,00 руб.», «12-50», and a computed 16,1333, which is rounded to kopecks and named as a guess.
     ///
-    /// - Parameter isNumber: whether the cell is a workbook's. In a text `1,250` may as well be a thousand and a quarter.
+    /// - Parameter isNumber: whether the cell comes from a workbook. In a text file `1,250` could also mean 1250.
     static func read(_ text: String, isNumber: Bool = false, noting account: inout CellAccount) -> Money? {
         if let money = Money(text) { return money }
         let parts = text.split(omittingEmptySubsequences: false) { ".,-".contains($0) }
@@ -20,7 +20,7 @@ enum WrittenPrice {
 }
 
 extension DraftDish {
-    /// Reads all but the price from the cells of a row, by the keys of a menu's list. A figure that cannot be read is named and left empty.
+    /// Reads a dish without its price from a row's cells by key; an unreadable figure is reported and left empty.
     init(cells: (String) -> String, row: Int, of sheet: String = "", noting account: inout CellAccount) {
         func text(_ key: String) -> String {
             let cell = cells(key).split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -43,9 +43,9 @@ extension DraftDish {
             recipe: text("recipe_no"), allergens: text("allergens"), section: section.isEmpty ? nil : section)
     }
 
-    /// Takes the price of a cyclic menu or a draft, where a dish may have none yet. Words in its place are named.
+    /// Sets the price from a cell of a cyclic menu or draft, where it may be missing; text in its place is reported.
     ///
-    /// - Returns: why the row is refused: it has a number that no price can be.
+    /// - Returns: the reason to refuse the row if the cell has a number that cannot be a price; else nil.
     mutating func take(price cell: String, isNumber: Bool, row: Int, of sheet: String = "", noting account: inout CellAccount) -> Sentence?
     {
         price = WrittenPrice.read(cell, isNumber: isNumber, noting: &account)
@@ -58,7 +58,7 @@ extension DraftDish {
 
     private static func isDash(_ cell: String) -> Bool { cell.allSatisfy("-–—".contains) }
 
-    /// «200 г» is `200`; any other unit stays.
+    /// Strips one of `units` from a figure, so «200 г» becomes `200`; any other unit stays.
     private static func without(_ units: [String], _ cell: String) -> String {
         let figure = cell.prefix { !$0.isLetter }
         let unit = cell.dropFirst(figure.count).lowercased().filter { $0 != "." }

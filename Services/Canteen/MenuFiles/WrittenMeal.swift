@@ -4,7 +4,7 @@ import Tables
 /// A meal as kitchens write it: «Обед», «2 завтрак», «Завтрак II», «Обед (1 смена)».
 struct WrittenMeal: Sendable, Equatable {
     let kind: MealKind
-    /// «1 смена»; empty where none is named.
+    /// The shift, such as «1 смена»; empty if the text names none.
     let shift: String
 
     private static let ordinals = [
@@ -52,7 +52,10 @@ extension [DraftMeal] {
         }
     }
 
-    /// A child eats the meals of one shift. Beside «Обед (1 смена)», a plain «Завтрак» is therefore put into each shift that has none.
+    /// Returns the meals with each one that names no shift copied into every shift of its ration.
+    ///
+    /// A child eats the meals of one shift, so beside «Обед (1 смена)» a plain «Завтрак» must belong to that shift too.
+    /// A kind of meal that some shift already has is not copied.
     func spreadOverShifts(noting account: inout CellAccount) -> [DraftMeal] {
         flatMap { meal -> [DraftMeal] in
             let others = filter { $0.ration == meal.ration && !$0.shift.isEmpty }

@@ -9,7 +9,9 @@ enum CanteenInputs {
     /// The button that orders for this day alone, or for all that follow too.
     static let isStanding = Input.choice("until", among: [("day", false, nil), ("all", true, nil)]).or(false)
 
-    /// A stored name that a page offers in a list or a hidden field. The spaces within it stay, for it is compared with what is stored.
+    /// Returns an input for a stored name that a page offers in a list or a hidden field.
+    ///
+    /// Inner spaces are preserved, since the value is compared with the stored name.
     static func offered(_ name: String, _ label: Phrase? = nil, hint: Phrase? = nil) -> Input<String> {
         Input.text(name, label, maximumLength: 500, hint: hint).or("")
     }

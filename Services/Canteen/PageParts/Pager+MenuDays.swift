@@ -2,7 +2,7 @@ import Kernel
 import Web
 
 extension Pager {
-    /// A day between the nearest days with a menu.
+    /// Returns a pager that leads from a day to the previous and next days with a menu.
     static func ofMenuDays(_ visit: Visit, _ day: Day, _ neighbours: (before: Day?, after: Day?)) -> Pager {
         Pager(
             visit.tr("Day"), visit.format.longDate(day), before: neighbours.before.map { "\(visit.path)?day=\($0)" },
