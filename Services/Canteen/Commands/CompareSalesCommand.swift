@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Service
 
-/// `canteen compare-sales --since 2026-11-01`
+/// Plans a comparison of sales with Ledger's charges: `canteen compare-sales --since 2026-11-01`.
 struct CompareSalesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare-sales", abstract: "Compare sales with Ledger's charges from a day on, and settle what differs.",

@@ -8,11 +8,11 @@ import Metrics
 import Postgres
 import Service
 
-/// Plans each night's comparison of sales with charges, starts those that are due, and shows how they stand.
+/// Plans each night's comparison of sales with charges, starts those that are due, and updates their metrics.
 struct CompareSales: RepeatedWork {
     static let name = "sales compared"
 
-    /// A queue of its own: no till waits behind a report.
+    /// The consumer of Ledger's reports; it has its own queue so that no till waits behind a report.
     static let hearing = Hearing(
         queue: "canteen.comparisons", prefetch: 4, batch: 1, remembers: false,
         [.each(ChargesReported.self) { report, tx, outbox in try SalesComparison.receive(report.event, in: tx, outbox: outbox) }])
@@ -42,7 +42,7 @@ struct CompareSales: RepeatedWork {
         return isSent
     }
 
-    /// Ledger's database went back in time.
+    /// Handles Ledger's loss of a period of data: deletes that period's booked charges and plans comparisons.
     static func react(to rewound: BooksRewound, in transaction: borrowing Transaction) throws {
         guard rewound.from <= rewound.until else { throw Unacceptable("the period ends before it begins") }
         // Ledger lists a movement ten seconds after it was made at the earliest, so it lists again those of the period that it still has.

@@ -2,10 +2,11 @@ import Events
 import Foundation
 import Kernel
 
-/// An attempt as it stood when Canteen queried Ledger, and what follows from Ledger's report.
+/// A charge attempt as it stood when Canteen queried Ledger, and the verdict that follows from Ledger's report.
 ///
-/// No clock decides what is still on its way. An attempt ends only by an answer of Ledger's, and Ledger reads its books after the query was
-/// written: so it must have what an ended attempt says, unless one of the two has lost commits or the attempt has changed since.
+/// The verdict does not depend on clocks. Only Ledger's answer ends an attempt, and Ledger reads its data after the
+/// query was written. So Ledger must agree with an ended attempt, unless one of the two services has lost commits or
+/// the attempt has changed since.
 struct ComparedAttempt: Codable, Sendable, Equatable {
     enum State: String, Codable, Sendable {
         case asked, accepted, declined, withdrawing, withdrawn
@@ -13,19 +14,19 @@ struct ComparedAttempt: Codable, Sendable, Equatable {
 
     enum Verdict: Sendable, Equatable {
         case agrees
-        /// No difference: a till waits for it, and it is given up if no answer comes.
+        /// No difference: a till is waiting for Ledger's answer, and the attempt is given up if none comes.
         case waits
-        /// No difference: the command or its answer is on its way, or lost. Sending it twice does nothing twice.
+        /// No difference: the command or its answer is in transit or lost. Resending the command is idempotent.
         case repeatCharge, repeatWithdrawal
         /// Sold, and Ledger does not have the charge.
         case chargeAgain
-        /// Sold, and Ledger has declined the charge since: its id can never be posted.
+        /// Sold, but Ledger has since declined the charge, whose id can never be posted; a new attempt is needed.
         case chargeByNewAttempt
         /// Refused or undone, and Ledger has the charge posted.
         case withdraw
         /// Sold, and Ledger has a withdrawal that Canteen has lost.
         case undo
-        /// Eaten, and Ledger has closed the charge's id by a withdrawal that Canteen has lost.
+        /// The meal was eaten, but a withdrawal that Canteen has lost closed the charge's id in Ledger.
         case giveUp
         case otherAmount
     }
@@ -33,12 +34,14 @@ struct ComparedAttempt: Codable, Sendable, Equatable {
     let chargeID: UUID
     let saleID: UUID
     let state: State
-    /// Of the sale.
+    /// The sale's amount.
     let amount: Money
-    /// Whether a till waits for the answer, as it does not for a class's meal or a sale without the network.
+    /// Whether a till waits for Ledger's answer; false for a class's meal and for an offline sale.
     let isAwaited: Bool
 
-    /// - Parameter charge: nil where Ledger has none of this id.
+    /// Returns what to do about the attempt, given Ledger's report of its charge.
+    ///
+    /// - Parameter charge: nil if Ledger has no charge with this id.
     func verdict(given charge: ReportedCharge?) -> Verdict {
         let isOtherAmount = charge.map { $0.amount != amount } ?? false
         switch (state, charge?.state) {

@@ -3,7 +3,7 @@ import Foundation
 import Postgres
 import Web
 
-/// The accountant has dealt with a difference between a sale and its charge.
+/// The form with which the accountant marks a difference between a sale and its charge as checked.
 enum DifferenceForm {
     static func markChecked(_ visit: Visit, _ database: Database) async throws -> Answer {
         let sale = try visit.uuid("sale")

@@ -7,13 +7,13 @@ import Web
 /// What the comparisons of sales with charges found, for the accountant.
 struct DifferencesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
-        /// The pupil's account: the accountant reads no names.
+        /// The pupil's account number, since the accountant may not see names.
         let who: String
         /// Day, goods and amount.
         let what: String
         /// What differed, and what was done or is to be done.
         let words: String
-        /// Where it is marked as checked; nil once it is closed.
+        /// The address that marks the difference as checked; nil once it is settled or checked.
         let address: String?
     }
 
@@ -29,7 +29,7 @@ struct DifferencesPage: Page {
     let hasOpen: Bool
     let closed: [Row]
     let hasClosed: Bool
-    /// Says that the list is cut.
+    /// A note that older differences are not shown; nil if all are.
     let more: String?
     let nothing: StateBlock
 }

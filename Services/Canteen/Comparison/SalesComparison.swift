@@ -6,28 +6,29 @@ import Postgres
 
 /// One comparison of Canteen's sales with Ledger's charges, over the broker.
 ///
-/// It goes backwards in time, a slice to a query; Ledger's report of one slice is settled and the next query sent in one transaction.
+/// It goes backwards in time, one time slice per query. Settling Ledger's report of a slice and sending the next query
+/// happen in one transaction.
 struct SalesComparison {
-    /// What a query named.
+    /// The attempts and charges that one query asked Ledger about.
     struct Queried: Codable, Sendable {
         var attempts: [ComparedAttempt] = []
-        /// Charges that Ledger has told of and no sale has.
+        /// The ids of Ledger's charges that belong to no known sale.
         var unknownCharges: [UUID] = []
     }
 
-    /// A query names about so many attempts.
+    /// The approximate number of attempts in one query.
     static let pageSize = 1000
-    /// Each comparison reaches this far behind what it is for: an answer or a withdrawal comes later than its attempt was asked for.
+    /// How far before its period a comparison starts, since answers and withdrawals come later than their attempts.
     static let overlap: TimeInterval = 86_400
-    /// After a database went back, a second comparison this much later sees what the broker still held at the first.
+    /// The delay of a second comparison after a database restore, which covers messages in transit during the first.
     static let secondLook: TimeInterval = 300
 
     let id: UUID
     let since: Date
-    /// What is still to be compared lies before this.
+    /// The end of the period that is still to be compared.
     let until: Date
 
-    /// Plans the comparison of a night unless it is planned; it reaches back to the night before, however long ago that was.
+    /// Plans a night's comparison unless it exists; it reaches back to the previous nightly one, however long ago.
     static func plan(night: Day, in transaction: borrowing Transaction) throws {
         // The very first only marks where comparing begins.
         try transaction.execute(
@@ -53,7 +54,7 @@ struct SalesComparison {
             """)
     }
 
-    /// Plans the comparisons that follow when Ledger's database or Canteen's own has gone back.
+    /// Plans the comparisons needed after Ledger's database or Canteen's own has lost a period of data.
     static func plan(afterLosing period: DateInterval, isOwn: Bool, in transaction: borrowing Transaction) throws {
         // An open query or its report may be among what is lost.
         try transaction.execute("update sales_comparison set query_id = null, queried_at = null where finished_at is null")
@@ -64,7 +65,7 @@ struct SalesComparison {
 
     /// Sends the query of the oldest comparison that is due, unless one was sent within five minutes.
     ///
-    /// - Returns: whether it did.
+    /// - Returns: whether a query was sent.
     static func advance(pageSize: Int = pageSize, in transaction: borrowing Transaction, outbox: Outbox) throws -> Bool {
         let due = try transaction.first(
             """
@@ -77,7 +78,9 @@ struct SalesComparison {
         return true
     }
 
-    /// Settles a report and goes on. One that comes twice, or after its query was sent again, is ignored.
+    /// Settles a report, then sends the next query or finishes the comparison.
+    ///
+    /// A duplicate report, or one for a query that has been replaced, is ignored.
     static func receive(_ report: ChargesReported, pageSize: Int = pageSize, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let open = try transaction.first(
             "select id, since, queried from sales_comparison where query_id = \(report.queryID) for update",
@@ -92,7 +95,7 @@ struct SalesComparison {
         }
     }
 
-    /// Slices begin at whole seconds, which a message carries exactly.
+    /// Queries Ledger about the latest uncompared slice. Slices begin at whole seconds, which messages carry exactly.
     private func query(_ pageSize: Int, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let cut = try transaction.first(
             """

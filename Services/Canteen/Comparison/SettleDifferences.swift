@@ -13,7 +13,7 @@ struct SettleDifferences {
     let report: ChargesReported
     let outbox: Outbox
 
-    /// Families read it, and the books are Russian.
+    /// The reason stored with an undone sale; in Russian, since families read it and the accounts are kept in Russian.
     private static let undoneBecause = "отменена до сбоя базы данных"
 
     /// An attempt with its sale, locked.
@@ -23,7 +23,7 @@ struct SettleDifferences {
         let sale: Sale
         let soldBy: UUID?
         let isOffline: Bool
-        /// The day on which Ledger had posted it.
+        /// The day on which Ledger had posted the charge.
         let chargedOn: Day?
 
         var what: String { Basket.Priced(items: sale.items, amount: sale.amount, meal: nil, goods: []).description }
@@ -84,8 +84,9 @@ struct SettleDifferences {
         }
     }
 
-    /// The child has eaten, so it is posted whatever the account says. Not where a refund was lost with it: the family has been promised
-    /// that money.
+    /// Sends a lost charge again, to be posted whatever the balance, since the child has eaten.
+    ///
+    /// If a refund was lost with the charge, it only records a difference: the family was promised that money.
     private func chargeAgain(_ attempted: Attempted, byNewAttempt: Bool, in transaction: borrowing Transaction) throws {
         let sale = attempted.sale
         let isRefunded = try transaction.first(
@@ -129,7 +130,7 @@ struct SettleDifferences {
             in: transaction)
     }
 
-    /// So that the next comparison covers it again.
+    /// Sets an attempt's `asked_at` to now, so that the next comparison covers it again.
     private func markAsked(_ charge: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("update attempt set asked_at = now() where charge_id = \(charge)")
     }
@@ -145,8 +146,10 @@ struct SettleDifferences {
         ).save(in: transaction)
     }
 
-    /// An attempt is committed before its charge is sent, so a posted charge without one is a sale that Canteen has lost. The child has
-    /// probably eaten: the money stays where it is.
+    /// Lists for the accountant the posted charges that have no attempt, and settles those that no longer differ.
+    ///
+    /// An attempt is committed before its charge is sent, so such a charge is a sale that Canteen has lost. The child
+    /// has probably eaten, so the money is not returned.
     private func listUnknown(_ charges: [UUID: ReportedCharge], in transaction: borrowing Transaction) throws {
         let posted = report.charges.filter { $0.state == .posted }
         let attempted: [UUID] = try transaction.rows(

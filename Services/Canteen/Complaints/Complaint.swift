@@ -6,16 +6,18 @@ import Messaging
 import Postgres
 import Web
 
-/// What a family says was wrong with a purchase: the canteen looks into it and answers. Money comes back by a refund, with a tutor (AC-12).
+/// A family's complaint about a purchase, which the canteen looks into and answers.
+///
+/// A complaint moves no money: a refund is made separately, by a tutor (AC-12).
 struct Complaint: Sendable, Equatable {
     enum About: String, Sendable, CaseIterable {
         case notBought, notGiven, quality, price, other
     }
 
     enum State: String, Sendable {
-        /// Nobody has looked yet.
+        /// The complaint is submitted, and nobody has looked at it yet.
         case said
-        /// Somebody looks into it.
+        /// The canteen is looking into the complaint.
         case taken
         case answered
     }
@@ -37,13 +39,13 @@ struct Complaint: Sendable, Equatable {
             as: Complaint.self)
     }
 
-    /// Oldest first, by their sales.
+    /// Returns the complaints about these sales by sale id, oldest first.
     static func about(_ sales: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Complaint]] {
         guard !sales.isEmpty else { return [:] }
         return Dictionary(grouping: try found("sale_id = any(\(sales)) order by said_at, id", in: transaction), by: \.saleID)
     }
 
-    /// A school's complaints since a moment, the unanswered ones first.
+    /// Returns up to 200 of a school's complaints: all unanswered ones, then answered ones made since `moment`.
     static func told(to school: UUID, since moment: Date, in transaction: borrowing Transaction) throws -> [Complaint] {
         try found(
             """
@@ -75,7 +77,7 @@ extension Complaint: Record {
 }
 
 extension Complaint.About {
-    /// English; shown through the catalogue.
+    /// The English title, which pages translate through the catalogue.
     var title: String {
         switch self {
         case .notBought: "My child did not buy this"
@@ -87,12 +89,12 @@ extension Complaint.About {
     }
 }
 
-/// A family complains of a purchase.
+/// Records a family's complaint about a purchase.
 struct Complain {
     static let maximumLength = 500
 
     enum Refused: Error, Equatable {
-        /// Of this child there is no such purchase.
+        /// The child has no such purchase.
         case noSale
         /// An earlier complaint about this purchase is not answered yet.
         case waits
@@ -119,7 +121,7 @@ struct Complain {
     }
 }
 
-/// The canteen says that it looks into a complaint, or answers it; then it is over, and the family is told.
+/// Marks a complaint as being looked into, or answers it, which closes it and notifies the family.
 struct AnswerComplaint {
     let id: UUID
     let school: UUID
@@ -127,7 +129,7 @@ struct AnswerComplaint {
     let answer: String?
     let by: UUID
 
-    /// - Returns: false for one that is not the school's, or is answered.
+    /// - Returns: false if the complaint belongs to another school or is already answered.
     func run(in transaction: borrowing Transaction, outbox: Outbox, at now: Date) throws -> Bool {
         let state = answer == nil ? Complaint.State.taken : .answered
         let found = try transaction.first(

@@ -17,7 +17,7 @@ struct ComplaintForm {
     }
 
     struct AnswerFields: Inputs {
-        /// Empty only where the complaint is taken and not answered yet.
+        /// The answer; it may be empty only when the complaint is just marked as being looked into.
         let text = Input.text("answer", .tr("Answer to the family"), maximumLength: Complain.maximumLength).or("")
         let state = Input.choice("state", of: [Complaint.State.taken]).optional
     }
@@ -42,7 +42,7 @@ struct ComplaintForm {
         return .seeOther(Routes.address("/canteen/children/{child}/purchases/{sale}", child, sale))
     }
 
-    /// The canteen's manager takes a complaint, or answers it.
+    /// Marks a complaint as being looked into, or answers it, for the canteen's manager.
     func answer(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("complaint")
         let reader = try await visit.formReader()

@@ -6,7 +6,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What families complain of, for the canteen's manager: what waits first.
+/// The list of families' complaints for the canteen's manager, unanswered ones first.
 struct ComplaintsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What Ledger has set aside for a child, so that he eats when the network is gone.
+/// Canteen's copy of the funds that Ledger has reserved for each child's offline purchases.
 enum KnownAllowance {
     static func remember(_ heard: Received<AllowanceChanged>, in transaction: borrowing Transaction) throws {
         let allowance = heard.event
@@ -19,13 +19,13 @@ enum KnownAllowance {
             """)
     }
 
-    /// Which of a child's allowances a sale of a day uses up.
+    /// Returns the id of the allowance that a child's sale on a day draws on; nil if there is none.
     static func id(of person: UUID, on day: Day, in transaction: borrowing Transaction) throws -> UUID? {
         try transaction.first(
             "select id from known_allowance where person_id = \(person) and day = \(day) and is_there order by id limit 1", as: UUID.self)
     }
 
-    /// What is set aside for each of these children on a day.
+    /// Returns the sum reserved for each of these children on a day.
     static func of(_ people: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Money] {
         let rows = try transaction.rows(
             "select person_id, amount_kopecks from known_allowance where person_id = any(\(people)) and day = \(day) and is_there",

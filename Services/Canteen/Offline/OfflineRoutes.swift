@@ -7,7 +7,9 @@ import Messaging
 import Postgres
 import Web
 
-/// What lets a till sell without the network: its supply beforehand, its sales afterwards. The cashier's page and tills of others use the same.
+/// Routes for offline selling: a till downloads its data beforehand and uploads its sales afterwards.
+///
+/// The cashier's page and third-party tills use the same handlers.
 struct OfflineRoutes {
     let database: Database
     let outbox: Outbox
@@ -24,7 +26,7 @@ struct OfflineRoutes {
     }
 }
 
-/// Gives a till its supply, and accepts its offline sales, each by itself and however often it is sent.
+/// Serves a till's offline data, and accepts its offline sales, each separately and idempotently.
 struct OfflineSales {
     struct Request: Decodable, Sendable {
         struct Sold: Decodable, Sendable {
@@ -34,7 +36,7 @@ struct OfflineSales {
             let till: UUID?
             let person: UUID
             let items: [Basket.Line]
-            /// The price list of the day, from the supply.
+            /// The id of the day's price list, from the till's offline data.
             let prices: UUID
             let soldAt: Date
             /// The meals of which the cashier confirmed a second portion.
@@ -56,7 +58,7 @@ struct OfflineSales {
         let sales: [Settled]
     }
 
-    /// How many sales one request may bring; the cashier's page sends fewer.
+    /// The maximum number of sales in one request; the cashier's page sends fewer.
     static let maximumSales = 200
 
     let database: Database
@@ -97,7 +99,7 @@ struct OfflineSales {
         return .json(Result(sales: results))
     }
 
-    /// The part of the page that a browser stores and runs offline.
+    /// Returns the script of the service worker that lets the cashier's page run offline.
     static func worker() throws -> Data {
         try Data(contentsOf: Bundle.module.bundleURL.appendingPathComponent("Views/till/worker.js"))
     }

@@ -4,7 +4,7 @@ import Postgres
 
 /// What a till may sell without the network: up to the child's balance, or a set sum beyond it.
 struct OfflineRules: Sendable, Equatable {
-    /// By how much a child may buy more than there is on his account.
+    /// How far beyond the account's balance a child may buy offline.
     var lend = Money.zero
 
     /// The highest `lend` that a school may set.

@@ -5,24 +5,24 @@ import Postgres
 
 /// A day's goods and prices as a till was given them, to sell by when the network is gone.
 ///
-/// It is stored under an id derived from its contents, so that a sale is settled at the price that the child was told, whatever has
-/// changed since.
+/// It is stored under an id derived from its contents, so that a sale is settled at the price that the till showed,
+/// even if prices have changed since.
 struct PriceList: Sendable, Equatable {
     struct Item: Codable, Sendable, Equatable {
         let item: UUID
-        /// «Обед, 1-4 классы», where a till must tell the rations apart.
+        /// The name shown at the till, with the ration if there is one: «Обед, 1-4 классы».
         let name: String
-        /// «Обед», as it stands in the books.
+        /// The name recorded in the sale and in Ledger: «Обед».
         let title: String
         /// A product's group, or a meal's kind.
         let group: String
         let price: Money
-        /// Nil for goods of the buffet.
+        /// The kind of meal; nil for buffet goods.
         let meal: MealKind?
         /// The dishes of a meal.
         let parts: [String]
 
-        /// Of a meal; empty where the menu is for everybody.
+        /// A meal's ration; empty if the menu is for everybody.
         var ration: String { String(name.dropFirst(title.count + 2)) }
     }
 
@@ -42,7 +42,7 @@ struct PriceList: Sendable, Equatable {
         (self.school, self.day, self.items) = (school, day, items)
     }
 
-    /// What is sold on a day: its meals, then the buffet.
+    /// Builds a day's price list: its meals, then the buffet's goods.
     init(school: UUID, day: Day, served: [MenuOfDay.Served], products: [Product]) {
         let meals = served.map { one in
             let title = SellGoods.russianTitle(one.meal.kind)
@@ -64,7 +64,7 @@ struct PriceList: Sendable, Equatable {
             """)
     }
 
-    /// A list of this school, and since when it is given out.
+    /// Returns a school's stored price list, and when it was first given to a till.
     static func kept(_ id: UUID, of school: UUID, in transaction: borrowing Transaction) throws -> (list: PriceList, since: Date)? {
         try transaction.first(
             "select day, items, made_at from price_list where id = \(id) and school_id = \(school)", as: Day.self, JSON<[Item]>.self,
@@ -72,7 +72,7 @@ struct PriceList: Sendable, Equatable {
         ).map { day, items, madeAt in (PriceList(school: school, day: day, items: items.value), madeAt) }
     }
 
-    /// A basket at these prices.
+    /// Returns a basket priced by this list.
     ///
     /// - Throws: `Basket.Refused`.
     func priced(_ basket: Basket) throws -> Basket.Priced {

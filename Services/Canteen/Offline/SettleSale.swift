@@ -5,19 +5,21 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A sale that a till made without the network comes in, perhaps days later and more than once: it is charged once, under its own day, at the
-/// price that the child was told.
+/// Accepts an offline sale and charges it once, under its own day, at the price that the till showed.
 ///
-/// It is a sale like any other, with the id that the till made. What was eaten is posted whatever the account says; what that leaves open is a
-/// debt that everybody sees. If the class has been charged for the same meal meanwhile, that charge is returned (`ReturnDoubleCharges`).
+/// The sale may arrive days later and more than once.
+///
+/// It is an ordinary sale, with the id that the till made. The charge is posted whatever the balance, and a shortfall
+/// becomes a visible debt. If the class has been charged for the same meal meanwhile, that charge is returned
+/// (`ReturnDoubleCharges`).
 struct SettleSale {
     let sale: SellGoods
-    /// The price list that the till sold by.
+    /// The id of the price list that the till sold by.
     let prices: UUID
 
     struct Settled: Sendable, Equatable {
         let sale: Sale
-        /// Whether the till may forget it. While an earlier, online attempt of the sale has not ended, the till must send it again.
+        /// Whether the till may delete its copy; it must resend the sale while an earlier online attempt is pending.
         let isKept: Bool
     }
 

@@ -4,11 +4,11 @@ import Kernel
 import Postgres
 import Web
 
-/// The end of a cashier's shift: what was sold today, and the browser forgets what it kept for selling without the network.
+/// The page that ends a cashier's shift: it sums up today's sales, and the browser clears its offline data.
 struct ShiftPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let till: String
-        /// How many, how many of them without the network, and how many were taken back.
+        /// A text that counts the sales, the offline ones and the undone ones.
         let sales: String
         let amount: String
     }

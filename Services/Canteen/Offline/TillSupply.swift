@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// All that a till needs to go on selling by itself: what is sold today and on the next days, and who may buy it.
+/// The data that a till needs to sell offline: the goods of today and the next days, and the pupils who may buy.
 struct TillSupply: Encodable, Sendable {
     struct OnDay: Encodable, Sendable {
         let day: Day
@@ -16,34 +16,34 @@ struct TillSupply: Encodable, Sendable {
 
     struct Pupil: Encodable, Sendable {
         let person: UUID
-        /// «Ким Мария», as a cashier looks for her.
+        /// The surname and given name, by which the cashier searches: «Ким Мария».
         let name: String
         let className: String
         let accent: String
-        /// His account's number and his own code, either of which may be typed.
+        /// The pupil's account number and pupil code, either of which the cashier may type.
         let numbers: [String]
         let cards: [String]
-        /// What he can spend, as last heard; nil when nothing is known.
+        /// The money available, by Ledger's latest event; nil if unknown.
         let free: Money?
         let limit: Money?
         let limitLeft: Money?
-        /// Set aside for today, so that he eats whatever happens.
+        /// The sum that Ledger has reserved for the pupil's offline purchases today.
         let aside: Money?
-        /// What he must not eat, to be read aloud.
+        /// The pupil's diets and allergies, as texts for the cashier to read out.
         let diets: [String]
-        /// The goods that his parents have banned.
+        /// The ids of the goods that the pupil's parents have banned.
         let banned: [UUID]
-        /// His own meals, for each of the days.
+        /// The ids of the meals of the pupil's ration, one list for each of `days`.
         let meals: [[UUID]]
-        /// The meals that he has had on the first of the days.
+        /// The meals that the pupil has already been charged for today.
         let served: [ServedMeal]
-        /// Cards of his that buy nothing.
+        /// The numbers of the pupil's blocked cards.
         let blockedCards: [String]
-        /// The items that match an allergy of his.
+        /// The items that match one of the pupil's allergies.
         let allergic: [UUID]
-        /// If he has an allergy, the items whose allergens nobody has checked.
+        /// The items whose allergens nobody has checked; empty for a pupil without allergies.
         let unchecked: [UUID]
-        /// What the budget pays for him, for each of the days.
+        /// The pupil's free-meal categories with what is left of their rates, one list for each of `days`.
         let covers: [[Coverage.Offer]]
     }
 
@@ -52,15 +52,15 @@ struct TillSupply: Encodable, Sendable {
         let name: String
     }
 
-    /// When it was put together, by our clock.
+    /// When the data was assembled, by the server's clock.
     let at: Date
     let till: Place?
-    /// By how much a child may buy more than there is.
+    /// How far beyond the account's balance a child may buy.
     let lend: Money
     let days: [OnDay]
     let pupils: [Pupil]
 
-    /// Goods for today and the next two days with a menu within a week: a network may be gone until Monday.
+    /// Covers today and the next two days with a menu within a week, since an outage may last until Monday.
     init(school: SchoolRecord, till: Till?, in tx: borrowing Transaction, _ visit: Visit) throws {
         let today = school.zone.day(of: visit.now)
         let coming = try tx.rows(

@@ -4,9 +4,11 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Finds the charges of a day that stand in Ledger's books otherwise than in its answers to the sales.
+/// Finds a day's charges for which Ledger's posted transactions differ from the answers it gave to the sales.
 enum BookedCharges {
-    /// Stores booked movements; repeats and their order do not matter. Only a movement that Ledger has lost and made again gets a later day.
+    /// Stores Ledger's posted transactions, idempotently and in any order.
+    ///
+    /// A transaction moves to a later day only if Ledger lost it and posted it again.
     static func remember(_ heard: [Received<ChargesBooked>], in transaction: borrowing Transaction) throws {
         let lines = heard.map(\.event).flatMap { list in list.charges.map { (list, $0) } }
         guard !lines.isEmpty else { return }
@@ -23,7 +25,9 @@ enum BookedCharges {
             """)
     }
 
-    /// Empty until Ledger has named every charge that is in its sum: with half a list the other charges would look unbooked.
+    /// Returns a day's charges whose posted sum differs from Ledger's answer.
+    ///
+    /// Empty until Ledger has listed every charge in its day total: with a partial list the rest would look unposted.
     static func differences(
         _ school: UUID, on day: Day, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> [DayReport.Difference] {
@@ -65,10 +69,12 @@ enum BookedCharges {
         }
     }
 
+    /// Classifies a difference between a charge's posted sum (`booked`) and the sum in Ledger's answer (`told`).
+    ///
     /// - Parameters:
     ///   - other: what is booked for the same charge on another day.
-    ///   - state: of the sale; nil where there is none here.
-    ///   - soldOn: when that is another day.
+    ///   - state: the sale's state; nil if Canteen has no such sale.
+    ///   - soldOn: the sale's day, if it is not the day of the report.
     private static func kind(
         _ booked: Money?, _ told: Money?, _ other: (day: Day, amount: Money)?, _ state: Sale.State?, _ soldOn: Day?, _ what: String
     ) -> DayReport.Difference.Kind {
@@ -89,7 +95,7 @@ enum BookedCharges {
         }
     }
 
-    /// - Returns: up to when the sum was made; nil while the listed charges do not add up to it.
+    /// Returns the moment up to which Ledger summed the day; nil while the listed charges do not add up to that total.
     private static func untilWhenAllAreNamed(_ school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Date? {
         try transaction.first(
             """

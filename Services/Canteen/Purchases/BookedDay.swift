@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What Ledger has booked for a school on a day altogether, beside what it told of each charge: a message that was lost shows here.
+/// Ledger's total for a school's day beside the sum of its answers to single charges; a gap reveals a lost message.
 struct BookedDay: Sendable, Equatable {
     /// Ledger's number of charges, less reversals.
     let sales: Int
@@ -16,7 +16,7 @@ struct BookedDay: Sendable, Equatable {
 
     var difference: Money { amount - told }
 
-    /// Nil until Ledger has said something of the day.
+    /// Returns a day's totals; nil until Ledger has published one for the day.
     static func of(_ school: UUID, on day: Day, in zone: SchoolZone, _ transaction: borrowing Transaction) throws -> BookedDay? {
         guard
             let (sales, amount, until) = try transaction.first(
@@ -28,7 +28,7 @@ struct BookedDay: Sendable, Equatable {
         return BookedDay(sales: sales, amount: amount, until: until, told: told ?? .zero)
     }
 
-    /// Each charge as the canteen was told of it, by the day on which it was posted.
+    /// Returns a query of the charges that, by Ledger's answers, were posted on a day before `until`.
     static func told(_ school: UUID, on day: Day, until: Date, in zone: SchoolZone) -> SQL {
         let begins = zone.start(of: day)
         // What was sold without the network may be booked weeks later. The attempts are looked up: a plain join may read all schools'.

@@ -19,9 +19,9 @@ struct DayReport: Sendable, Equatable {
 
     struct Difference: Sendable, Equatable {
         enum Kind: Sendable, Equatable {
-            /// Sold, and Ledger has not said anything yet.
+            /// Sold, and Ledger has not answered yet.
             case notAnswered
-            /// The cashier takes it back, and the money is not on the account yet.
+            /// The sale is being undone, and the money has not returned to the account yet.
             case takenBack
             case chargedOn(Day)
             /// Sold on another day, and charged on this one.
@@ -29,23 +29,23 @@ struct DayReport: Sendable, Equatable {
             case charged(Money)
             /// Charged, and no till knows of it.
             case unknown(String)
-            /// Given back by a refund since.
+            /// This sum has since been refunded.
             case returned(Money)
-            /// In the books, and the answer has not reached the canteen.
+            /// Ledger has posted the charge, but its answer has not reached Canteen.
             case notHeard
-            /// In the books, although the sale was refused or undone.
+            /// Ledger has posted the charge, although the sale was refused or undone.
             case notSold
-            /// The canteen was told of a charge that the books do not have.
+            /// Ledger accepted the charge in its answer, but has no such transaction.
             case notInBooks
-            /// The canteen was told another sum.
+            /// Ledger's answer had this sum, which differs from the posted one.
             case told(Money)
-            /// Undone, and the books have the money's way back on a later day, or the charge on an earlier one.
+            /// An undone sale whose reversal was posted on this later day; `takenBackSince` has the charge's day.
             case takenBackOn(Day)
             case takenBackSince(Day)
         }
 
         let kind: Kind
-        /// Nil for a charge without a sale; `soldAt` and `sold` are nil then too.
+        /// The sale's id; nil for a charge without a sale, and then `soldAt` and `sold` are nil too.
         let sale: UUID?
         let person: UUID
         let place: Place
@@ -55,7 +55,7 @@ struct DayReport: Sendable, Equatable {
         let charged: Money?
     }
 
-    /// Numbers of a till's own count that have not come in, although those around them have.
+    /// The gaps in a till's sequence of sale numbers: sales that have not arrived.
     struct Missing: Sendable, Equatable {
         let till: String
         let numbers: [Int64]
@@ -141,7 +141,9 @@ struct DayReport: Sendable, Equatable {
         }.sorted { $0.till < $1.till }
     }
 
-    /// Merges both lists: a booked difference replaces «not answered», and is left out for a sale that is being taken back.
+    /// Merges the differences found in Ledger's answers with those found in its posted transactions.
+    ///
+    /// A posted difference replaces «not answered», and is left out for a sale that is being undone.
     private static func joined(_ told: [Difference], _ booked: [Difference]) -> [Difference] {
         let answered = Set(booked.compactMap(\.sale))
         let onTheirWay = Set(told.filter { $0.kind == .takenBack }.compactMap(\.sale))
@@ -159,7 +161,7 @@ struct DayReport: Sendable, Equatable {
     }
 }
 
-/// What Ledger says of charges and refunds, as far as a day's report needs it.
+/// Stores Ledger's refunds, which the day's report needs.
 enum KnownCharges {
     static func remember(_ refunds: [Received<RefundPosted>], in transaction: borrowing Transaction) throws {
         let refunds = refunds.map(\.event)

@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// A day's sales beside the books, for the cashier and the accountant.
+/// The page that compares a day's sales with Ledger's charges, for the cashier and the accountant.
 struct DayReportPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let place: String
         let count: Int
         let sold: String
         let charged: String
-        /// Nil where both are the same.
+        /// The sum charged minus the sum sold; nil if they are equal.
         let difference: String?
         /// How many sales, and what was charged for them: «172 продажи, списано 12 193,75 ₽».
         let words: String
@@ -22,10 +22,10 @@ struct DayReportPage: Page {
         let who: String
         /// When and where, and on whose account: «12:47 · Касса 1 · счёт 0270000001».
         let what: String
-        /// What each of the two books says: «продано 45 ₽ · списано 50 ₽».
+        /// The sums in Canteen and in Ledger: «продано 45 ₽ · списано 50 ₽».
         let sums: String
         let words: String
-        /// The purchase; nil where no till knows of it, and for a reader who sees no purchases.
+        /// The address of the purchase; nil if there is none yet, or if the user may not see purchases.
         let path: String?
     }
 
@@ -38,26 +38,26 @@ struct DayReportPage: Page {
     let total: Row
     /// The rows below the total on a day with refunds: their sum, and what is left.
     let afterRefunds: [Row]
-    /// The day's one figure: what was sold, less what was refunded of it.
+    /// The day's takings: what was sold, less refunds.
     let takings: String
     let refunds: [Difference]
     let differences: [Difference]
     let hasDifferences: Bool
     /// Numbers of sales that have not come in, a sentence for each till.
     let missing: [String]
-    /// What Ledger has booked altogether, and up to when.
+    /// A sentence on Ledger's total for the day and the time up to which it counts.
     let booked: String?
     /// By how much Ledger's total differs from the sum of its answers to single charges.
     let unheard: String?
     /// The address of Ledger's settlement; only for the accountant.
     let books: String?
-    /// Sums are the same, and nothing is missing.
+    /// Whether the day has sales, all sums agree and no sale is missing.
     let isRight: Bool
     let nothing: StateBlock
 }
 
 extension DayReportPage {
-    /// - Parameter permission: by which the reader has come: as a cashier, or as an accountant.
+    /// - Parameter permission: the permission of the route: the cashier's or the accountant's.
     init(for visit: Visit, _ permission: Permission, _ database: Database) async throws {
         let read = try await database.read { tx -> Reading in
             guard let school = try Directory.schools(of: visit.viewer, permission, in: tx).first else { throw Problem.notFound }
@@ -171,7 +171,7 @@ private struct Reading: Sendable {
 }
 
 extension DayReport.Difference.Kind {
-    /// The sum of a refund, which is no disagreement between sales and books.
+    /// The sum refunded if this is a refund, which is no disagreement between sales and Ledger; else nil.
     fileprivate var refund: Money? {
         if case .returned(let sum) = self { sum } else { nil }
     }

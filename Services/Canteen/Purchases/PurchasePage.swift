@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One purchase: what it consisted of, what was complained of, and whom to ask (CA-03, CA-10).
+/// The page of one purchase: its items, the complaints about it, and whom to ask (CA-03, CA-10).
 struct PurchasePage: Page {
     struct Said: Encodable, Sendable, Equatable {
         let title: String
@@ -24,7 +24,7 @@ struct PurchasePage: Page {
     let purchase: PurchasesPage.Purchase
     let complaints: [Said]
     let hasComplaints: Bool
-    /// Nothing waits for an answer, and there is something to complain of.
+    /// Whether the complaint form is shown: the user may complain, the sale went through, and no complaint is open.
     let mayComplain: Bool
     let address: String
     let fields: [Field]
@@ -69,7 +69,7 @@ extension PurchasePage {
         let complaints: [Complaint]
         /// A pupil may read the purchase, but only his parents may complain of it.
         let mayComplain: Bool
-        /// The accepted charge; nil unless the reader may ask for a refund.
+        /// The id of the accepted charge; nil unless the user may request a refund.
         let charge: UUID?
         let contacts: [SchoolContact]
 

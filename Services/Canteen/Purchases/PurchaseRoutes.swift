@@ -5,7 +5,7 @@ import Paper
 import Postgres
 import Web
 
-/// A purchase by itself, what families complain of, and a day's purchases beside the books.
+/// Routes for single purchases, complaints, and the reports that compare sales with Ledger's charges.
 struct PurchaseRoutes {
     let database: Database
     let outbox: Outbox

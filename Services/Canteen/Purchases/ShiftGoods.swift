@@ -6,9 +6,9 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// What a cashier sold on a day, by goods, and the way from her takings to the day's, which ``DayReport`` shows.
+/// A cashier's sales of a day by product, with the sums that lead from her takings to the day's in ``DayReport``.
 struct ShiftGoods: Sendable {
-    /// One thing at one price; a meal is named with its ration.
+    /// One product or meal at one price; a meal's name includes its ration.
     struct Line: Sendable, Equatable {
         let name: String
         let price: Money
@@ -19,16 +19,16 @@ struct ShiftGoods: Sendable {
 
     struct Query: Inputs {
         let day = CanteenInputs.day
-        /// Of all cashiers, and of tills at which nobody signs in.
+        /// Whether to report the sales of all cashiers and of tills at which nobody signs in.
         let all = Input.tick("all", value: "1")
     }
 
-    /// The sales of the report, those of other cashiers, or those of the classes.
+    /// The totals of one source of sales: those in the report, those of other cashiers, or those of the classes.
     private struct Source: Sendable {
         let name: String
         let sold: Money
         let refunded: Money
-        /// What the budget paid of it, less what went back to the budget.
+        /// The part that the budget paid, less what was refunded to the budget.
         let budget: Money
         let waiting: Int
     }
@@ -91,10 +91,10 @@ struct ShiftGoods: Sendable {
 
     var sold: Money { lines.map(\.amount).total }
     var quantity: Int { lines.reduce(0) { $0 + $1.quantity } }
-    /// Of the whole school.
+    /// The whole school's sales of the day, less refunds.
     var takings: Money { sources.map { $0.sold - $0.refunded }.total }
 
-    /// From what was sold to the day's takings; what is zero is left out.
+    /// Returns the labelled sums that lead from the report's sales to the day's takings; zero adjustments are left out.
     func sums(_ visit: Visit) -> [(title: String, amount: Money)] {
         func net(_ name: String) -> Money { sources.filter { $0.name == name }.map { $0.sold - $0.refunded }.total }
         func unlessZero(_ title: String, _ amount: Money) -> [(title: String, amount: Money)] { amount == .zero ? [] : [(title, amount)] }
@@ -106,7 +106,7 @@ struct ShiftGoods: Sendable {
         return sums + unlessZero(visit.tr("of which from the budget"), sources.map(\.budget).total)
     }
 
-    /// Said while Ledger has not answered a sale of the report.
+    /// Returns a notice counting the report's sales that Ledger has not answered; nil if there are none.
     func waiting(_ visit: Visit) -> String? {
         sources.first { $0.name == "own" && $0.waiting > 0 }.map {
             visit.tr("Sales that are not charged yet, and not counted: %@.", $0.waiting)

@@ -23,9 +23,9 @@ struct ShiftGoodsPage: Page {
     let rows: [Row]
     let quantity: Int
     let sold: String
-    /// From what was sold to the day's takings.
+    /// The labelled sums that lead from the report's sales to the day's takings.
     let sums: [Sum]
-    /// Of the whole school, as the day's report has them.
+    /// The whole school's takings, as in the day's report.
     let takings: String
     let waiting: String?
     let pdf: String

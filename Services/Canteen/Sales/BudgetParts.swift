@@ -3,7 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Keeps what Ledger says of the budget's part and the accounting month of each movement. Answers may come twice and in any order.
+/// Stores the budget's part and the accounting month of each transaction from Ledger's answers.
+///
+/// Answers may arrive twice and in any order.
 enum BudgetParts {
     private struct Told {
         let movement: UUID
@@ -19,7 +21,9 @@ enum BudgetParts {
         try store(told, sign: 1, in: transaction)
     }
 
-    /// The same for answers that completed no sale: it was given up meanwhile, or is charged again after Ledger lost the charge.
+    /// Stores the month and the budget's and subsidy's sums from answers that completed no sale.
+    ///
+    /// Such a sale was given up meanwhile, or is charged again after Ledger lost the charge.
     static func rememberLate(_ charges: [ChargeAccepted], in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -52,7 +56,7 @@ enum BudgetParts {
         try store(told, sign: -1, in: transaction)
     }
 
-    /// Ledger does not have this charge: if it ever had, it has lost it with a backup.
+    /// Deletes the budget parts and month of a charge that Ledger does not have, for example after a restore.
     static func forget(_ charge: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -61,10 +65,10 @@ enum BudgetParts {
             """)
     }
 
-    /// As Ledger names it.
+    /// Returns the id that Ledger gives to a charge's reversal.
     private static func reversal(of charge: UUID) -> UUID { .derived(from: charge, "reversal") }
 
-    /// A part of a sale that is not known here is left out: `unknown_charge` lists its charge.
+    /// Stores budget parts with the given sign, skipping those of unknown sales, whose charges `unknown_charge` lists.
     private static func store(_ told: [Told], sign: Int, in transaction: borrowing Transaction) throws {
         guard !told.isEmpty else { return }
         try transaction.execute(

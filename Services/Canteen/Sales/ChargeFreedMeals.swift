@@ -6,16 +6,17 @@ import Messaging
 import Postgres
 import Service
 
-/// Lets the budget pay for a meal that the family paid only because another sale held the day's rate, once that sale is taken back.
+/// Charges a meal anew to the budget when the sale that had used up the day's rate is undone, so the family is repaid.
 ///
-/// A till that gets no answer gives its sale up and sells again. Ledger may decide the second charge before it hears of the withdrawal.
+/// This happens when a till gets no answer, gives its sale up and sells again: Ledger may decide the second charge
+/// before it receives the withdrawal.
 struct ChargeFreedMeals: RepeatedWork {
     static let name = "freed meals"
     let database: Database
     let outbox: Outbox
     let logger: Logger
 
-    /// Families read it, and the books are Russian.
+    /// The reason stored with the sale; in Russian, since families read it and the accounts are kept in Russian.
     static let reason = "пересчёт: это питание оплачивает бюджет"
 
     var pause: Duration { .seconds(2) }
@@ -38,7 +39,7 @@ struct ChargeFreedMeals: RepeatedWork {
         }
     }
 
-    /// The condition that no sale of the child and day of `f` waits for Ledger.
+    /// The SQL condition that no sale of the child and day of the `freed_meal` row `f` is waiting for Ledger.
     private static let haveEnded: SQL = """
         not exists (
             select from sale s where s.person_id = f.person_id and s.day = f.day

@@ -7,9 +7,9 @@ import Service
 /// How a till's request for a sale ended, as the cashier saw it.
 enum TillOutcome: String, CaseIterable {
     case completed
-    /// By a rule: no money, the daily limit, a ban, a closed account.
+    /// Declined by a rule: no money, the daily limit, a ban or a closed account.
     case refused
-    /// Ledger did not answer in time. This one is the operator's business.
+    /// Ledger did not answer in time; this outcome needs the operator's attention.
     case unanswered
 
     init(_ sale: Sale) {
@@ -23,7 +23,7 @@ enum TillOutcome: String, CaseIterable {
     var counter: Counter { Counter(label: "canteen_till_sales_total", dimensions: [("outcome", rawValue)]) }
 }
 
-/// Shows in the metrics which sales wait for Ledger. Meals of a class and sales made without the network are seen only here.
+/// Reports the number and age of sales that wait for Ledger; no other metric shows class meals and offline sales.
 struct MeasureSales: RepeatedWork {
     static let name = "sales measured"
 

@@ -5,19 +5,20 @@ import Messaging
 import Postgres
 import Service
 
-/// Returns the class's charge for a meal that a till has charged too, unless its cashier asked for a second portion.
+/// Returns the class's charge for a meal that a till has charged too, unless the cashier asked for a second portion.
 ///
-/// It happens when the till could not ask: it was offline, or its program sells in one step. The till's sale is the one that stands, because
-/// the till has been told that it is paid. But where the budget or a subsidy has paid more for the class's charge than for the till's meal, that
-/// would shift the price to the family: the class's charge stands then, and the meal is taken out of the till's sale. Nothing is returned until
-/// both sales are paid, since either may still be refused.
+/// This happens when the till could not warn the cashier: it was offline, or its program sells in one step. The till's
+/// sale stands, because the till was told that it is paid. But if the budget or a subsidy paid more of the class's
+/// charge than of the till's meal, that would shift the price to the family: then the class's charge stands, and the
+/// meal is removed from the till's sale. Nothing is returned until both sales are paid, since either may still be
+/// refused.
 struct ReturnDoubleCharges: RepeatedWork {
     static let name = "double charges"
     let database: Database
     let outbox: Outbox
     let logger: Logger
 
-    /// Families read it, and the books are Russian.
+    /// The reason stored with the sale; in Russian, since families read it and the accounts are kept in Russian.
     static let reason = "уже оплачено на кассе"
     static let reasonAtTill = "уже оплачено с классом"
 
@@ -64,7 +65,9 @@ struct ReturnDoubleCharges: RepeatedWork {
         return try UndoSale.withdraw(sale, because: Self.reason, note: "a till has charged the same meal", in: transaction, outbox: outbox)
     }
 
-    /// Whether others than the family paid more of the class's charge than of this meal at the till. A till's sale that has had a refund stays.
+    /// Whether budget and subsidies paid more of the class's charge than of the same meal at the till.
+    ///
+    /// False if the till's sale has had a refund, so that such a sale stays.
     private func isPaidBetter(_ sale: Sale, than atTill: Sale, for meal: MealKind, in transaction: borrowing Transaction) throws -> Bool {
         guard sale.fromBudget + sale.fromSubsidies > .zero else { return false }
         let budgets = try transaction.first(

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Something in which a sale and Ledger's charge were found to differ.
+/// A discrepancy found between a sale and its charge in Ledger.
 struct SaleDifference: Sendable, Equatable {
     enum Kind: String, Sendable, CaseIterable {
         /// Sold and not charged. Settled by charging again.
@@ -18,7 +18,7 @@ struct SaleDifference: Sendable, Equatable {
         case otherAmount
         /// Ledger has lost both the charge and a refund of it.
         case refunded
-        /// Eaten without the network, and Ledger cannot post it.
+        /// Sold offline, and Ledger cannot post the charge.
         case notPaid
     }
 
@@ -36,13 +36,13 @@ struct SaleDifference: Sendable, Equatable {
     let schoolID: UUID
     let day: Day
     let what: String
-    /// What is charged, or else what was sold.
+    /// The amount that Ledger charged, or else the amount of the sale.
     let amount: Money
 
     /// The condition for a difference that still waits for Ledger or for the accountant.
     static let isOpen: SQL = "settled_at is null and checked_at is null"
 
-    /// Stores differences. One that is found again is not doubled, and is reopened if it had been settled.
+    /// Stores the difference; one that is found again is not duplicated, and is reopened if it had been settled.
     func save(in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -65,7 +65,7 @@ struct SaleDifference: Sendable, Equatable {
             """)
     }
 
-    /// Ledger has posted charges whose sales were completed already: they stand in the books of the new day.
+    /// Settles completed sales that Ledger has charged again, and moves their attempts to the new posting day.
     static func settle(chargedAgain answers: [ChargeAccepted], in transaction: borrowing Transaction) throws {
         guard !answers.isEmpty else { return }
         try transaction.execute(
@@ -77,7 +77,7 @@ struct SaleDifference: Sendable, Equatable {
         try settle(answers.map(\.chargeID), [.notCharged], in: transaction)
     }
 
-    /// The accountant has dealt with the open differences of a sale.
+    /// Marks a sale's open differences as checked by the accountant.
     static func markChecked(sale: UUID, school: UUID, by accountant: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """

@@ -4,20 +4,20 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Takes a till's paid sale back, and sells what is to stay of it under an identifier that follows from its own.
+/// Undoes a till's paid sale and sells its remaining items again, under an id derived from the old one.
 ///
-/// The child has eaten, so the new sale is posted whatever the account says, as one without the network is.
+/// The child has eaten, so the new sale is posted whatever the balance, like an offline sale.
 struct SellAnew {
-    /// Locked by the caller, who also holds `Serving.lock`.
+    /// The sale to replace; the caller has locked it and also holds `Serving.lock`.
     let sale: Sale
     /// One portion of this meal is left out.
     var without: MealKind?
-    /// What the family reads; the books are Russian.
+    /// The reason shown to the family, in Russian like the accounts.
     let reason: String
-    /// What an operator reads in Ledger.
+    /// The reason that an operator sees in Ledger.
     let note: String
 
-    /// - Returns: the identifier of the new sale, nil if nothing stays; `isDone` is false if the sale is not paid.
+    /// - Returns: `rest`, the new sale's id, nil if no items remain; `isDone` is false if the old sale is not paid.
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> (isDone: Bool, rest: UUID?) {
         guard try UndoSale.withdraw(sale, because: reason, note: note, in: transaction, outbox: outbox) else { return (false, nil) }
         let (items, meals) = rest(of: try SoldMeals.of(sale.id, in: transaction))

@@ -6,17 +6,17 @@ import Web
 
 /// A meal that a child has been given and charged for, at a till or with his class.
 ///
-/// Tills and «who ate» both read it from the sales, so each sees what the other did.
+/// Tills and the class's list of who ate both derive servings from the sales, so each sees the other's charges.
 struct Serving: Sendable, Equatable {
     let sale: UUID
     let meal: MealKind
     /// The till's name; nil for a meal with the class.
     let till: String?
     let soldAt: Date
-    /// In full. Such a serving is read only on request.
+    /// Whether the sale was refunded in full; such servings are read only with `withRefunded`.
     var wasRefunded = false
 
-    /// Makes everybody else who charges these children for a meal wait until the transaction ends. Call it before locking any sale.
+    /// Locks these children's meals against other charges until the transaction ends. Call it before locking any sale.
     static func lock(_ children: [UUID], in transaction: borrowing Transaction) throws {
         guard !children.isEmpty else { return }
         // One order for everybody, so that no two wait for each other.
@@ -58,7 +58,9 @@ struct Serving: Sendable, Equatable {
         return Dictionary(found, uniquingKeysWith: +)
     }
 
-    /// These children's sales of a day, as `s`. Child by child: for a long list the planner would read all schools' sales.
+    /// Returns a SQL source `s` of these children's sales on a day.
+    ///
+    /// It looks them up child by child, since for a long list the planner would read all schools' sales.
     static func sales(of children: [UUID], on day: Day) -> SQL {
         """
         unnest(\(Set(children).sorted())) as child (id)
@@ -85,10 +87,10 @@ struct Serving: Sendable, Equatable {
     }
 }
 
-/// A serving as a till's program is told of it.
+/// A serving as the till API reports it.
 struct ServedMeal: Encodable, Sendable, Equatable {
     let meal: MealKind
-    /// For the cashier to read.
+    /// A sentence for the cashier on when and where the meal was charged.
     let words: String
 
     init(_ serving: Serving, _ visit: Visit) { (meal, words) = (serving.meal, serving.words(visit)) }

@@ -4,12 +4,12 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A cashier takes his own last sale back, within minutes and with a reason: a slip of the finger needs no refund with a tutor (AC-12).
+/// Undoes a cashier's own last sale, within minutes and with a reason, so a slip needs no tutor's refund (AC-12).
 ///
-/// The money goes back as for a sale that was given up: the attempt is withdrawn. The sale ends when Ledger has said so.
+/// The attempt is withdrawn, as for a sale that was given up. The sale is undone once Ledger confirms the withdrawal.
 struct UndoSale {
     enum Refused: Error, Equatable {
-        /// Somebody else's, not the last, too long ago, or undone already.
+        /// The sale is another cashier's, not the last one, too old, or already undone.
         case tooLate
     }
 

@@ -2,10 +2,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whose card was held to a till's reader or typed there.
+/// The owner of a card that was read or typed at a till.
 struct CardHolder: Sendable, Equatable {
     let person: UUID
-    /// The card buys nothing: it is blocked, or suspended while its owner has a temporary one.
+    /// Whether the card cannot buy: it is blocked, or suspended while its owner has a temporary one.
     let isBlocked: Bool
 
     private struct Card: Record {
@@ -29,14 +29,14 @@ struct CardHolder: Sendable, Equatable {
     /// Whether a text can be read as a card's number at all.
     static func isNumber(_ text: String) -> Bool { !CardNumber.lookUp(text) { [$0] }.isEmpty }
 
-    /// Nil when the card is nobody's, or when the text fits the cards of two people.
+    /// Returns the owner of the card with this number; nil if there is none, or if it fits two people's cards.
     static func of(_ text: String, in transaction: borrowing Transaction) throws -> CardHolder? {
         let found = try CardNumber.lookUp(text) { try alike($0, in: transaction) }
         guard let holder = found.first?.holder, found.allSatisfy({ $0.holder == holder }) else { return nil }
         return CardHolder(person: holder, isBlocked: !found.contains(where: \.isActive))
     }
 
-    /// Everybody whose card a cashier may mean by what he has typed.
+    /// Returns the owners of all cards that a typed number could mean.
     static func all(typed text: String, in transaction: borrowing Transaction) throws -> [CardHolder] {
         Dictionary(grouping: try CardNumber.lookUp(typed: text) { try alike($0, in: transaction) }, by: \.holder)
             .map { CardHolder(person: $0.key, isBlocked: !$0.value.contains(where: \.isActive)) }.sorted { $0.person < $1.person }
@@ -46,7 +46,7 @@ struct CardHolder: Sendable, Equatable {
         try transaction.records("\(cards) and low16 = \(number.low16)", as: Card.self).filter { $0.number.matches(number) }
     }
 
-    /// The numbers of these people's blocked cards, for a till that will have to tell them by itself.
+    /// Returns the numbers of these people's blocked cards, so that an offline till can recognise them.
     static func blockedNumbers(of people: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [String]] {
         let blocked = try transaction.records("\(cards) and status <> 'active' and person_id = any(\(people)) order by id", as: Card.self)
         return Dictionary(grouping: blocked, by: \.holder).mapValues { $0.map(\.number.text) }

@@ -3,13 +3,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom a cashier means: the holder of a card, or, where it was forgotten at home, a pupil by his surname or account number.
+/// Finds the buyer at a till: by card, or without one by the pupil's name or account number.
 enum FindBuyer {
     enum Found: Sendable {
         case one(ChildRecord)
         /// Several pupils match; the cashier chooses one.
         case several([ChildRecord])
-        /// The card is this pupil's, and buys nothing.
+        /// The card belongs to this pupil but is blocked.
         case blocked(ChildRecord)
         case nobody
     }
@@ -45,7 +45,7 @@ enum FindBuyer {
         }
     }
 
-    /// The pupil whose card this is. A card of another school is nobody's here, blocked or not.
+    /// Finds the pupil who owns a card; a card from another school gives `.nobody`, blocked or not.
     static func card(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
         guard let holder = try CardHolder.of(text, in: transaction), let child = try Directory.child(holder.person, in: transaction),
             child.schoolID == school
@@ -68,7 +68,7 @@ enum FindBuyer {
         [child.name?.listed ?? child.pupilCode, child.className?.text].compactMap(\.self).joined(separator: ", ")
     }
 
-    /// The pupil who was chosen from a list.
+    /// Finds the pupil whom the cashier chose from a list, by id.
     static func person(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> Found {
         guard let child = try Directory.child(id, in: transaction), child.schoolID == school, !child.hasLeft else { return .nobody }
         return .one(child)
