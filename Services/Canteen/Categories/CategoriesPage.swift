@@ -14,7 +14,7 @@ struct CategoriesPage: Page {
         let address: String
         let summary: String
         let rate: String
-        /// Who has it today.
+        /// How many children have the category today.
         let children: Int
         let childrenText: String
         /// How many documents end soon without a next one.
@@ -25,10 +25,10 @@ struct CategoriesPage: Page {
     let title: String
     let section = "categories"
     let school: String
-    /// For whoever works at several.
+    /// Links to the user's schools; nil if there is only one.
     let schools: LinkRow?
     let categories: [Row]
-    /// Where a list of children is loaded; nil while no category needs documents, and for the accountant.
+    /// The address for importing a list of children; nil while no category needs documents, and for the accountant.
     let lists: String?
     let address: String
     let token: UUID
@@ -48,7 +48,7 @@ extension CategoriesPage {
         let mayGive: Bool
     }
 
-    /// - Parameter school: nil for the reader's first.
+    /// - Parameter school: nil for the first of the user's schools.
     init(for visit: Visit, school: UUID?, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in

@@ -42,7 +42,7 @@ struct CategoryForm {
         }
     }
 
-    /// A rate for a day that has one replaces it.
+    /// Adds or removes a daily rate; a new rate replaces one with the same first day.
     func setRate(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         if let removed = reader[Self.rate.removed] { return try await update(visit) { $0.rates.removeAll { $0.from == removed } } }

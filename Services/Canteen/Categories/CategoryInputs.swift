@@ -22,7 +22,7 @@ struct RateInputs: Inputs {
     let amount = Input.sum(
         "rate", .tr("Rate for a day"), upTo: Money(roubles: 5000), hint: .tr("For all meals of a child's day together."))
     let from = Input.day("rate-from", .tr("The rate holds from")).within(days: -800...800)
-    /// The button that removes the rate of this first day.
+    /// The button that removes a rate; its value is the rate's first day.
     let removed = Input.day("remove")
 }
 
@@ -62,7 +62,7 @@ extension MealBudget {
 }
 
 extension MealCategory {
-    /// «1–4 классы · всем ученикам · завтрак · федеральный бюджет».
+    /// Returns a one-line description: «1–4 классы · всем ученикам · завтрак · федеральный бюджет».
     func summary(_ visit: Visit) -> String {
         let who =
             grades.count == 1 ? visit.tr("grade %@", grades.lowerBound) : visit.tr("grades %@–%@", grades.lowerBound, grades.upperBound)
@@ -70,7 +70,7 @@ extension MealCategory {
         return [who, kind.phrase.text(for: visit), what, budget.phrase.text(for: visit)].filter { !$0.isEmpty }.joined(separator: " · ")
     }
 
-    /// «71,09 ₽ в день», or why it pays nothing on this day.
+    /// Returns today's rate as text («71,09 ₽ в день»), or why the category pays nothing today.
     func rateWords(on today: Day, _ visit: Visit) -> String {
         if let rate = rate(on: today) { return visit.tr("%@ a day", visit.format.money(rate)) }
         if let validUntil, validUntil < today { return visit.tr("ended with %@", visit.format.date(validUntil, thisYear: today.year)) }
@@ -91,7 +91,7 @@ struct CategoryFields: Encodable, Sendable {
     let name: Field
     let gradeFrom: Field
     let gradeTo: Field
-    /// None for children at home.
+    /// The checkboxes of meals; empty in a category for children taught at home.
     let meals: [Meal]
     let mealsWrong: String?
     let budget: Field

@@ -6,9 +6,9 @@ import Lists
 import Postgres
 import Web
 
-/// One category: who has it by which document, its rates, and the forms that change them.
+/// The page of one free-meal category: the children and their documents, the rates, and the forms to change them.
 struct CategoryPage: Page {
-    /// Which of its forms has come back.
+    /// The form of this page that failed validation and is shown again.
     enum Refused: Sendable {
         case category, rate, document, deletion
     }
@@ -19,7 +19,7 @@ struct CategoryPage: Page {
         let className: String
         let document: String
         let term: String
-        /// Why it pays nothing today, or that it ends soon.
+        /// Why the document pays nothing today, or a warning that it ends soon.
         let state: Tag?
         let address: String
     }
@@ -50,15 +50,15 @@ struct CategoryPage: Page {
     let summary: String
     let rateToday: String
     let saved: String?
-    /// How it pays, in a sentence or two.
+    /// An explanation of how the category pays, in a sentence or two.
     let rule: String
-    /// How many have it today.
+    /// How many children have the category today.
     let children: Int
-    /// Empty for the accountant, who reads no names (D-05).
+    /// The children's documents; empty for the accountant, who may not see names (D-05).
     let holders: [Holder]
-    /// Nil for a category by grade, and for the accountant.
+    /// The form that gives a child the category; nil for a category by grade, and for the accountant.
     let giving: Giving?
-    /// Who gives it, where the reader does not.
+    /// A sentence on who may give the category, shown to a user who may not.
     let givers: String?
     let documentsAddress: String
     let rates: [Rate]
@@ -70,7 +70,7 @@ struct CategoryPage: Page {
     let isCategoryOpen: Bool
     let fields: CategoryFields
     let lastDay: Field
-    /// Nil once it is in use.
+    /// The address that deletes the category; nil once the category is in use.
     let deletion: String?
 }
 
@@ -79,9 +79,9 @@ extension CategoryPage {
         let category: MealCategory
         let today: Day
         let documents: [MealEntitlement]
-        /// The school's, by class and surname.
+        /// The school's current pupils, by class and surname.
         let pupils: [ChildRecord]
-        /// Those with a document who are its pupils no more.
+        /// The children who have a document in the category but have left the school.
         let gone: [ChildRecord]
         let isInUse: Bool
         let mayGive: Bool
@@ -146,7 +146,7 @@ extension CategoryPage {
         }
     }
 
-    /// Those that end soon first, those that are over last; else by class and surname.
+    /// Returns a row per document: those needing attention first, expired ones last, else by class and surname.
     private static func holders(_ read: Reading, _ visit: Visit) -> [Holder] {
         let (today, documents) = (read.today, Dictionary(grouping: read.documents, by: \.personID))
         let gone = Set(read.gone.map(\.id))

@@ -9,27 +9,31 @@ struct Coverage: Sendable, Equatable {
         let id: UUID
         let meals: [MealKind]
         let rate: Money
-        /// What it has paid that day, as last heard.
+        /// How much the category has paid for the child that day, by Ledger's latest events.
         let paid: Money
     }
 
-    /// A category as a till reckons with it beforehand: shown, never decided upon. Its title is no business of the queue's.
+    /// What a till needs of a category to estimate the price; the estimate is only shown and decides nothing.
+    ///
+    /// The title is left out, so that people in the queue do not see it.
     struct Offer: Encodable, Sendable, Equatable {
         let meals: [String]
-        /// Kopecks of the day's rate.
+        /// The kopecks left of the day's rate.
         let left: Int64
     }
 
     let school: UUID
     let grade: Int
-    /// Of two that can pay the same, the first pays: one by grade, then the one with fewer meals, so that the other stays for the next.
+    /// The child's categories, in the order that decides between two that can pay the same amount.
+    ///
+    /// Those by grade come first, then those with fewer meals, so that the other one remains for the next meal.
     var categories: [Category]
 
     var offers: [Offer] { categories.map { Offer(meals: $0.meals.map(\.rawValue), left: max(.zero, $0.rate - $0.paid).kopecks) } }
 
-    /// What a charge names for the budget to pay: one portion of each meal that a category covers, in the order of the day.
+    /// Returns what a charge asks the budget to pay: one portion of each covered meal, in the order of the day.
     ///
-    /// - Parameter seconds: the meals of which all that is sold is a second portion.
+    /// - Parameter seconds: the meals sold only as second portions, which the budget does not cover.
     func benefit(for portions: [SoldPortions], but seconds: Set<MealKind> = []) -> MealBenefit? {
         let covered = MealKind.allCases.filter { !seconds.contains($0) }.compactMap { meal -> CoveredPortion? in
             let covers = categories.filter { $0.meals.contains(meal) }.map { MealCover(categoryID: $0.id, rate: $0.rate) }
@@ -39,7 +43,7 @@ struct Coverage: Sendable, Equatable {
         return covered.isEmpty ? nil : MealBenefit(schoolID: school, grade: grade, portions: covered)
     }
 
-    /// Of those among these children who have a category that pays for meals, in one statement.
+    /// Returns, in one query, the coverage of each of these children who has a category that pays for meals.
     static func of(_ children: [UUID], at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Coverage] {
         let found = try transaction.records(
             """
@@ -65,9 +69,11 @@ struct Coverage: Sendable, Equatable {
     }
 }
 
-/// What a sale says to Ledger of its meals. It is stored with the sale, so a charge that is sent again says the same.
+/// The portions and the budget's benefit that a sale's charge sends to Ledger.
+///
+/// They are stored with the sale, so a charge that is sent again is identical.
 struct SoldMeals: Sendable, Equatable {
-    /// Nil for the buffet.
+    /// The portions of meals sold; nil for a sale of buffet goods only.
     var portions: [SoldPortions]?
     var benefit: MealBenefit?
 

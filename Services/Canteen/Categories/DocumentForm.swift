@@ -29,7 +29,7 @@ struct DocumentForm {
         return Self.back(to: given)
     }
 
-    /// A last day that is today or earlier stops it.
+    /// Corrects a document; moving its last day back to today or earlier marks it as stopped.
     func correct(_ visit: Visit) async throws -> Answer {
         let inputs = Self.inputs
         let (kind, number, from, until) = try await visit.formReader().read(inputs.kind, inputs.number, inputs.from, inputs.until)

@@ -15,9 +15,9 @@ struct GiveCategory {
         case needsNoDocument
         case otherGrade
         case endsBeforeItBegins
-        /// He has the category by another document from this day on.
+        /// The child already has the category by another document, which starts on this day.
         case overlaps(Day)
-        /// Staff ended this document with this day: an old list does not bring it back.
+        /// Staff stopped this document, with this last day; importing an old list does not revive it.
         case wasStopped(Day)
 
         var sentence: Sentence {
@@ -37,13 +37,13 @@ struct GiveCategory {
     let child: ChildRecord
     let documentKind: String
     let documentNumber: String
-    /// Nil: from today, or as the same document is stored.
+    /// The first day; nil means today, or the stored first day if the same document is known.
     let validFrom: Day?
-    /// Nil: without a term, or as the same document is stored.
+    /// The last day; nil means no end, or the stored last day if the same document is known.
     let validUntil: Day?
     let by: UUID?
 
-    /// - Returns: what he has now, and whether that is new.
+    /// - Returns: the child's document as now stored, and whether it is new or changed.
     /// - Throws: `Refused`.
     @discardableResult
     func run(on today: Day, in transaction: borrowing Transaction, outbox: Outbox) throws -> (given: MealEntitlement, isNews: Bool) {
@@ -67,7 +67,7 @@ struct GiveCategory {
         return (given, true)
     }
 
-    /// Stores a document beside the child's others in its category.
+    /// Stores a document and ends the child's earlier overlapping ones in the category on the day before it starts.
     ///
     /// - Throws: `Refused`.
     static func put(
@@ -86,7 +86,9 @@ struct GiveCategory {
         try given.save(by: by, in: transaction, outbox: outbox)
     }
 
-    /// A document is known by its number; one that comes back after its term with a new first day is another.
+    /// Whether an entered document is the stored one, judged by number or, without a number, by dates.
+    ///
+    /// The same number with a new first day after the stored term counts as another document.
     private func isSame(_ stored: MealEntitlement, _ given: MealEntitlement) -> Bool {
         let (old, new) = (stored.documentNumber.foldedWords, given.documentNumber.foldedWords)
         if !new.isEmpty, old == new { return validFrom == nil || stored.overlaps(given) }

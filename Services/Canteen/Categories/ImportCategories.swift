@@ -9,7 +9,7 @@ import Tables
 import Web
 
 extension ListDoor {
-    /// Where the social pedagogue or a head brings the children of a category, by their names.
+    /// The endpoint at which the social pedagogue or a head imports a category's children by name.
     static let categories = ListDoor(
         "/canteen/schools/{school}/category-lists", .giveMealCategories,
         from: [Home("categories", "Free meals", "/canteen/schools/{school}/categories")],
@@ -35,7 +35,7 @@ extension ListDoor {
     }
 }
 
-/// A school's list of children with documents. Whom it does not name keeps what he has.
+/// Imports a school's list of children with free-meal documents; children not on the list keep their documents.
 struct ImportCategories {
     static let kind = TableKind(
         "children with free meals",
@@ -110,7 +110,7 @@ struct ImportCategories {
             stored: stored)
     }
 
-    /// Names those who now have two categories for one meal.
+    /// Returns a remark naming the children who now have two categories for the same meal, if there are any.
     private func doubles(_ children: [ChildRecord], in transaction: borrowing Transaction) throws -> [Sentence] {
         guard let school = categories.first?.schoolID else { return [] }
         let coverage = try Coverage.of(children.map(\.id), at: school, on: today, in: transaction)
@@ -151,7 +151,9 @@ struct ImportCategories {
         return day
     }
 
-    /// By its title, or by the stems of its telling words where only one fits: «многодетная семья» is «Дети из многодетных семей».
+    /// Finds the category that a cell names: by exact title, or by word stems if only one category fits.
+    ///
+    /// For example, «многодетная семья» finds «Дети из многодетных семей».
     private func category(_ written: String) throws -> MealCategory {
         if written.isEmpty, let chosen { return chosen }
         if let exact = categories.first(where: { $0.title.foldedWords == written.foldedWords }) { return exact }
@@ -172,8 +174,9 @@ struct ImportCategories {
         return one
     }
 
-    /// Whatever the row says of him must fit: money for the wrong child is worse than a row that comes back.
-    /// No row is found by an account's number, for the preview would tell the accountant whose it is (D-05).
+    /// Finds the one pupil who matches a row's name and class; a refused row is better than money for the wrong child.
+    ///
+    /// Pupils are not looked up by account number: the preview would show the accountant whose account it is (D-05).
     private func child(_ row: Table.Row) throws -> ChildRecord {
         let parts = row["full_name"].isEmpty ? ["surname", "given_name", "patronymic"].map { row[$0] } : [row["full_name"]]
         let words = parts.flatMap(\.foldedWords)
@@ -192,7 +195,9 @@ struct ImportCategories {
         return child
     }
 
-    /// Surname first with the rest whole or as initials, or given name first; a patronymic may be missing on either side.
+    /// Whether the words of a written name match a pupil's name.
+    ///
+    /// The surname may stand first or last, the rest may be initials, and either side may lack the patronymic.
     static func fits(_ written: [String], _ name: [String]) -> Bool {
         guard let surname = name.first, written.count <= name.count + (name.count == 2 ? 1 : 0) else { return false }
         func follows(_ words: some Sequence<String>) -> Bool {

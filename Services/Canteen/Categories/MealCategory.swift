@@ -11,17 +11,17 @@ struct MealCategory: Sendable, Equatable {
     var title: String
     let kind: MealCategoryKind
     var grades: ClosedRange<Int>
-    /// In the order of the day; none for children at home.
+    /// The covered meals, in the order of the day; empty for children taught at home.
     var meals: [MealKind]
     var budget: MealBudget
-    /// Oldest first; it holds from the first.
+    /// The daily rates, oldest first; the category starts with the first rate.
     var rates: [MealRate]
-    /// The last day.
+    /// The category's last day; nil if no end is set.
     var validUntil: Day?
     var version: Int64 = 0
     var isDeleted = false
 
-    /// What it pays at most on a day; nil outside its term.
+    /// Returns the most that the category pays for a child on a day; nil outside the category's term.
     func rate(on day: Day) -> Money? { validUntil.map { $0 < day } == true ? nil : rates.amount(on: day) }
 
     var changed: MealCategoryChanged {
@@ -31,12 +31,12 @@ struct MealCategory: Sendable, Equatable {
         )
     }
 
-    /// A school's categories: those by grade, by document, at home.
+    /// Returns a school's categories, ordered by kind: by grade, by document, taught at home.
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [MealCategory] {
         try found("c.school_id = \(school) and not c.ended order by c.kind <> 'grade', c.kind, c.title, c.id", in: transaction)
     }
 
-    /// Nil for one of another school, and for one that was deleted.
+    /// Returns a category by its id; nil if it belongs to another school or was deleted.
     static func one(_ id: UUID, of school: UUID, in transaction: borrowing Transaction) throws -> MealCategory? {
         try found("c.id = \(id) and c.school_id = \(school) and not c.ended", in: transaction).first
     }
@@ -45,7 +45,7 @@ struct MealCategory: Sendable, Equatable {
         try found("\(after)::uuid is null or c.id > \(after) order by c.id limit \(limit)", in: transaction).map(\.changed)
     }
 
-    /// Makes whoever else changes this school's categories, or who has them, wait until the transaction ends.
+    /// Locks the school's categories and their documents against other changes until the transaction ends.
     static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\("categories of \(school.text)"), 0))")
     }

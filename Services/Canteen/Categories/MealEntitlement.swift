@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A child has a category by a document, for its term.
+/// A document that entitles a child to a free-meal category for a term.
 struct MealEntitlement: Sendable, Equatable {
     let id: UUID
     let categoryID: UUID
@@ -16,18 +16,18 @@ struct MealEntitlement: Sendable, Equatable {
     var validFrom: Day
     /// The last day; nil for a document without a term.
     var validUntil: Day?
-    /// Staff ended it before its term.
+    /// Whether staff ended the document before its term was over.
     var isStopped = false
-    /// It was entered by mistake, and holds on no day.
+    /// Whether the document was deleted as a mistake, and so is valid on no day.
     var isDeleted = false
     var version: Int64 = 0
 
-    /// So many days before a document's last day its family is told.
+    /// How many days before a document's last day the family is warned.
     static let daysOfWarning = 14
 
     var lastDay: Day { validUntil ?? Day.range.upperBound }
 
-    /// A document's number without the sign that pages put before it.
+    /// Returns a document's number without a leading «№», which pages add themselves.
     static func bare(_ number: String) -> String { String(number.drop { $0 == "№" || $0.isWhitespace }) }
 
     func overlaps(_ other: MealEntitlement) -> Bool { validFrom <= other.lastDay && other.validFrom <= lastDay }
@@ -38,14 +38,14 @@ struct MealEntitlement: Sendable, Equatable {
             validUntil: validUntil, ended: isDeleted, edit: edit)
     }
 
-    /// Everybody's in a category, or one child's, oldest first.
+    /// Returns a category's documents, of all children or of one, oldest first.
     static func all(in category: UUID, of child: UUID? = nil, in transaction: borrowing Transaction) throws -> [MealEntitlement] {
         try found(
             "category_id = \(category) and (\(child)::uuid is null or person_id = \(child)) and not ended order by valid_from, id",
             in: transaction)
     }
 
-    /// Nil for one of another category, and for one that was deleted.
+    /// Returns a document by its id; nil if it belongs to another category or was deleted.
     static func one(_ id: UUID, in category: UUID, in transaction: borrowing Transaction) throws -> MealEntitlement? {
         try found("id = \(id) and category_id = \(category) and not ended", in: transaction).first
     }
@@ -54,7 +54,9 @@ struct MealEntitlement: Sendable, Equatable {
         try found("\(after)::uuid is null or id > \(after) order by id limit \(limit)", in: transaction).map { $0.changed() }
     }
 
-    /// Those that were over before a day, locked: by their term, with their category, because the child left, or as a mistake.
+    /// Locks and returns the documents that ended before a day.
+    ///
+    /// A document ends with its term or its category, when the child leaves, or when it is deleted as a mistake.
     static func over(before day: Day, limit: Int, in transaction: borrowing Transaction) throws -> [MealEntitlement] {
         let away = try found(
             """
@@ -77,7 +79,7 @@ struct MealEntitlement: Sendable, Equatable {
             """, in: transaction)
     }
 
-    /// Stores and publishes it as it is; `GiveCategory` has the rules.
+    /// Stores and publishes the document without validation; `GiveCategory` has the rules.
     func save(by person: UUID?, in transaction: borrowing Transaction, outbox: Outbox) throws {
         var takesAway = isDeleted
         if isStopped, try Self.one(id, in: categoryID, in: transaction)?.isStopped == false { takesAway = true }

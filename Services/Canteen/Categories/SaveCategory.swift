@@ -4,16 +4,16 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Stores a category with its rates and publishes it. Charges stay as they were paid, whatever changes.
+/// Stores a category with its rates and publishes it; charges already made are not recalculated.
 ///
-/// The caller holds `MealCategory.lock` since before he read what he changes.
+/// The caller must take `MealCategory.lock` before reading the category that it changes.
 struct SaveCategory {
     enum Refused: Error, Equatable {
-        /// Lists and the kitchen know a category by its title.
+        /// Another category has this title; titles are unique because imports and rations refer to them.
         case titleTaken
         case noRate
         case endsBeforeItBegins
-        /// It has paid for a meal, or a child has it.
+        /// The category cannot be deleted: it has paid for a meal, or a child has it.
         case isInUse
     }
 
@@ -63,7 +63,7 @@ struct SaveCategory {
         try outbox.publish(category.changed, in: transaction)
     }
 
-    /// Whether it can only be given a last day, and not be deleted.
+    /// Whether the category has documents or has paid for a meal; then it can be given a last day, but not deleted.
     static func isInUse(_ category: MealCategory, in transaction: borrowing Transaction) throws -> Bool {
         try transaction.first(
             """

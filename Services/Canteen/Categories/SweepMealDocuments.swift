@@ -7,7 +7,9 @@ import Messaging
 import Postgres
 import Service
 
-/// Deletes documents of free meals after their term, and takes documents and reasons off old lists of compensation. Sums stay.
+/// Deletes free-meal documents past retention and blanks documents and reasons in old compensation lists.
+///
+/// The sums are kept.
 struct SweepMealDocuments: RepeatedWork {
     static let name = "old documents of free meals"
 
@@ -47,7 +49,7 @@ struct SweepMealDocuments: RepeatedWork {
         return documents + closed + struck
     }
 
-    /// Each is published as ended, by which Ledger forgets whose it was.
+    /// Deletes a batch of old documents and publishes each as ended, so that Ledger erases whose it was.
     private func delete(before day: Day, limit: Int, in transaction: borrowing Transaction) throws -> Int {
         let old = try MealEntitlement.over(before: day, limit: limit, in: transaction)
         for var document in old {

@@ -7,7 +7,9 @@ import Messaging
 import Postgres
 import Service
 
-/// Tells a family once, two weeks ahead, that its child's document ends. Not if the next one is entered, or the category ends first.
+/// Warns a family once, two weeks ahead, that its child's free-meal document ends.
+///
+/// No warning is sent if the next document is already entered or the category ends first.
 struct WarnOfEndingDocuments: RepeatedWork {
     static let name = "ending documents"
     let database: Database

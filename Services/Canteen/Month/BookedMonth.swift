@@ -4,24 +4,24 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A school's accounting month with what Ledger has told of it.
+/// A school's accounting month, with the sums and the closing date that Ledger has published for it.
 struct BookedMonth: Sendable {
     let school: UUID
     let zone: SchoolZone
     let month: SheetMonth
     var sums: [MealMonthSum] = []
-    /// Up to when Ledger has counted; nil until it has.
+    /// The moment up to which Ledger's sums count; nil until Ledger has published any.
     var until: Date?
-    /// Nil while the month is open.
+    /// The day on which the month was closed; nil while it is open.
     var closedOn: Day?
-    /// Kept at the closing.
+    /// The titles for the month's papers, as stored when it was closed.
     var titles: MonthRoster.Titles?
-    /// Whether it takes the corrections of the closed months.
+    /// Whether this is the first open month, which receives the corrections of closed months.
     var isFirstOpen: Bool = false
 
     var isClosed: Bool { closedOn != nil }
 
-    /// Makes a closing and the forms that it ends wait for each other.
+    /// Locks the school's months, so that closing a month and editing it never run at once.
     static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\("months of \(school.text)"), 0))")
     }
@@ -45,7 +45,7 @@ struct BookedMonth: Sendable {
         return booked
     }
 
-    /// What was paid into each pupil's account and what it held at the end; empty while the month lasts.
+    /// Returns each pupil's deposits in the month and balance at its end; empty until the month is over.
     func accounts(in transaction: borrowing Transaction) throws -> [UUID: MealMonthAccount] {
         let accounts = try transaction.rows(
             "select person_id, paid_in_kopecks, balance_kopecks from month_account where school_id = \(school) and month = \(month.first)",

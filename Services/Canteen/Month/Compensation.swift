@@ -12,17 +12,17 @@ struct Compensation: Sendable, Equatable {
 
     struct HomeDay: Sendable, Equatable {
         let person: UUID
-        /// Before the month where it corrects a closed one: a sale, a refund or a rate of that day came later.
+        /// The day compensated; it is before the month if a late sale, refund or rate corrects a closed month.
         let day: Day
         let state: State
         let rate: Money
         let amount: Money
         let document: String
-        /// Why it is struck out.
+        /// Why the day is struck out.
         let reason: String
     }
 
-    /// By day.
+    /// An entry for each child and day, ordered by day.
     let days: [HomeDay]
 
     var total: Money { days.map(\.amount).total }
@@ -57,7 +57,7 @@ struct Compensation: Sendable, Equatable {
             where s.person_id = home.person_id and s.day = home.day and s.meal <> 'buffet' and s.state = 'completed' and not \(Serving.isRefunded))
         """
 
-    /// Up to today. Of two categories on one day, the one with the higher rate pays.
+    /// Returns the month's own days up to today; of two categories on one day, the one with the higher rate pays.
     private static func own(of booked: BookedMonth, _ today: Day, in transaction: borrowing Transaction) throws -> [HomeDay] {
         let (school, month) = (booked.school, booked.month)
         let held = try transaction.records(
@@ -89,7 +89,7 @@ struct Compensation: Sendable, Equatable {
         return held.filter { calendar.hasMeals($0.home.day) && !calendar.isDayOff($0.home.day, for: $0.schoolClass) }.map(\.home)
     }
 
-    /// Days of closed months for which something else is due than was paid: a sale, a refund or a rate has come since.
+    /// Returns corrections for days of closed months whose amount due has changed through a later sale, refund or rate.
     private static func corrections(before booked: BookedMonth, in transaction: borrowing Transaction) throws -> [HomeDay] {
         try transaction.records(
             """

@@ -6,16 +6,16 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// A month's compensation child by child, as one reader has it on page and paper.
+/// A month's compensation by child, as one user may see it on the page and on paper.
 struct CompensationList: Sendable {
     struct Child: Sendable {
-        /// What page and forms call him by: `person`, or an alias for the accountant.
+        /// The child's id in the page and its forms: `person`, or an alias for the accountant.
         let id: UUID
         let person: UUID
         let who: String
         let schoolClass: String
         let documents: String
-        /// Of the month itself.
+        /// The days of the month itself, without corrections of closed months.
         let own: [Compensation.HomeDay]
         let corrections: [Compensation.HomeDay]
 
@@ -52,8 +52,10 @@ struct CompensationList: Sendable {
         }
     }
 
-    /// A child's identifier opens his account to the accountant, so beside his name she gets an alias (D-05). It comes from his first
-    /// document, which she never sees: one made of his identifier she could compute for every account.
+    /// Returns the children's ids for the page: the real ones, or aliases for the accountant.
+    ///
+    /// A real id beside a name would open that child's account to her (D-05). An alias derives from the child's first
+    /// document, which she never sees; one derived from the child's id she could compute for every account.
     private static func identifiers(
         of people: [UUID], at school: UUID, for visit: Visit, in transaction: borrowing Transaction
     ) throws -> [UUID] {
@@ -68,13 +70,13 @@ struct CompensationList: Sendable {
         }
     }
 
-    /// «14 × 168,04», and so for each rate.
+    /// Returns the paid days times the rate, summed over the rates: «14 × 168,04».
     func reckoning(of child: Child) -> String {
         Dictionary(grouping: child.own.filter { $0.state == .paid }, by: \.rate).sorted { $0.key < $1.key }
             .map { "\($0.value.count) × \(naming.visit.format.column($0.key))" }.joined(separator: " + ")
     }
 
-    /// The days that are not paid because he was fed, and the corrections, a sentence each.
+    /// Returns sentences on the days not paid because the child ate at school, and on the corrections.
     func notes(of child: Child) -> [String] {
         let (visit, fed) = (naming.visit, child.days(.fed))
         let corrections = [Compensation.State.fed, .paid].compactMap { state -> String? in

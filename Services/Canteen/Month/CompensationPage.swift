@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The month's compensation for children taught at home, where its days are struck out (SM-9, SM-10).
+/// The page of a month's compensation for children taught at home, with the form that strikes days out (SM-9, SM-10).
 struct CompensationPage: Page {
     struct Struck: Encodable, Sendable, Equatable {
         let days: [String]
@@ -34,7 +34,7 @@ struct CompensationPage: Page {
     let children: [Child]
     let total: Money
     let totalText: String
-    /// Empty in a closed month, and for a reader who changes nothing here.
+    /// The fields for striking days out; empty in a closed month and for a user who may not do that.
     let fields: [Field]
     let striking: String
     let restoring: String

@@ -3,13 +3,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What meals cost, and who paid. Below zero it is what came back.
+/// The cost of meals and who paid it; negative sums are money returned.
 struct MealSums: Sendable, Equatable {
     var cost: Money = .zero
     var budget: Money = .zero
-    /// From a subsidy on the child's account.
+    /// The part paid from a subsidy on the child's account.
     var subsidy: Money = .zero
-    /// SM-4.
+    /// The number of child-days («дето-дни») that the budget paid for (SM-4).
     var childDays: Int = 0
 
     var parents: Money { cost - budget - subsidy }
@@ -25,12 +25,12 @@ extension Sequence<MealSums> {
     var total: MealSums { reduce(MealSums(), +) }
 }
 
-/// What stands in an accounting month for one child and one day of meals. The buffet is no part of it.
+/// The meal costs booked in an accounting month for one child and one day; the buffet is not included.
 struct FedDay: Sendable, Equatable {
     struct Part: Sendable, Equatable {
         let category: UUID
         let amount: Money
-        /// 1 where it makes the day a дето-день, −1 where it takes back one of a closed month, else 0 (SM-4).
+        /// 1 if this part makes the day a child-day, −1 if it cancels one of a closed month, else 0 (SM-4).
         let childDays: Int
     }
 
@@ -38,9 +38,9 @@ struct FedDay: Sendable, Equatable {
     let day: Day
     var cost: Money = .zero
     var subsidy: Money = .zero
-    /// Raw values of `MealKind`, for the sales that stand.
+    /// The raw `MealKind` values of the sales that were not fully returned.
     var meals: [String] = []
-    /// The largest first.
+    /// What each category paid, the largest amount first.
     var parts: [Part] = []
 
     var sums: MealSums {
@@ -54,7 +54,7 @@ struct FedDay: Sendable, Equatable {
 
     var key: Key { Key(person: person, day: day) }
 
-    /// By day; days whose movements cancel each other are left out.
+    /// Returns a month's entries ordered by day, without the days whose transactions cancel out.
     ///
     /// - Parameter people: only these; nil for the whole school.
     static func all(of booked: BookedMonth, among people: [UUID]? = nil, in transaction: borrowing Transaction) throws -> [FedDay] {
@@ -96,14 +96,18 @@ struct FedDay: Sendable, Equatable {
 }
 
 extension BookedMonth {
-    /// Charges from before accounting months stand under the day of their posting, and a class's meal may be confirmed this much later.
+    /// How many days before the month its sales are looked for, since a class's meal may be confirmed that late.
+    ///
+    /// Charges without an accounting month count in the month of their posting.
     private static let daysBefore = 7
 
-    /// The month's charges, refunds and reversals as Ledger answered them:
-    /// `id, sale_id, person_id, day, meal, kind, made_at, amount`, and the meals' part of the amount: `cost, budget, subsidy`.
+    /// Returns a subquery of the month's charges, refunds and reversals as Ledger answered them.
     ///
-    /// Each takes its sale from one paid sum to another. Money comes back as Ledger gives it: the buffet's goods and the parents' part
-    /// first, then the subsidy's, then the budget's.
+    /// Its columns are `id, sale_id, person_id, day, meal, kind, made_at, amount`, and the meals' part of the amount:
+    /// `cost, budget, subsidy`.
+    ///
+    /// Each row moves its sale from one paid sum to another. Money is returned in Ledger's order: the buffet's goods
+    /// and the parents' part first, then the subsidy's, then the budget's.
     func movements(of people: [UUID]? = nil) -> SQL {
         let days = Set(month.days + (1...Self.daysBefore).map { month.first - $0 } + sums.map(\.day)).sorted()
         let narrowed: SQL = people.map { "and s.person_id = any(\($0))" } ?? ""

@@ -1,10 +1,10 @@
 import Foundation
 import Kernel
 
-/// The табель of a class: who ate on which day under which category, and who paid (SM-6).
+/// A class's monthly meal sheet («табель»): who ate on which day under which category, and who paid (SM-6).
 ///
-/// A day counts in the class where the child was on it. He has a row for each category that paid for him; what no category paid stands
-/// in the row of that day's category, or in his first one.
+/// A day counts in the class that the child was in on that day. A child has a row for each category that paid. What no
+/// category paid goes into the row of that day's category, or else of the child's first one.
 struct MealSheet: Sendable, Equatable {
     struct Row: Sendable, Equatable {
         let person: UUID
@@ -14,11 +14,11 @@ struct MealSheet: Sendable, Equatable {
         var sums: MealSums { days.values.total }
     }
 
-    /// Nil for children who were in no class.
+    /// The sheet's class; nil for the sheet of children who were in no class.
     let classID: UUID?
-    /// Of the month's own days.
+    /// The entries for the month's own days.
     let fed: [FedDay]
-    /// Of days of closed months.
+    /// The entries that correct days of closed months.
     let corrections: [FedDay]
 
     var dates: [Day] { Set(fed.map(\.day)).sorted() }
@@ -26,7 +26,7 @@ struct MealSheet: Sendable, Equatable {
     var own: MealSums { fed.map(\.sums).total }
     var total: MealSums { own + corrections.map(\.sums).total }
 
-    /// In no order.
+    /// One row per child and category, unsorted.
     var rows: [Row] {
         Dictionary(grouping: fed, by: \.person).flatMap { person, days -> [Row] in
             let first = days.lazy.compactMap(\.parts.first?.category).first
@@ -45,7 +45,7 @@ struct MealSheet: Sendable, Equatable {
         }
     }
 
-    /// How many ate on each day, and for how much.
+    /// For each day, how many children ate and what it cost.
     var byDay: [(day: Day, children: Int, sums: MealSums)] {
         Dictionary(grouping: fed, by: \.day).map { (day: $0.key, children: $0.value.count, sums: $0.value.map(\.sums).total) }
             .sorted { $0.day < $1.day }

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the pages of a month's papers have at their top.
+/// The header of the pages of a month's reports: school, month pager and download links.
 struct MonthHead: Encodable, Sendable, Equatable {
     let school: String
     let month: String
@@ -13,7 +13,7 @@ struct MonthHead: Encodable, Sendable, Equatable {
     let isClosed: Bool
     let pdf: String
     let xlsx: String
-    /// Nil for a reader who has no page above this one.
+    /// The address of the parent page; nil if the user may not open it.
     let back: String?
     let backTitle: String
 }
@@ -28,7 +28,7 @@ struct MonthRow: Encodable, Sendable, Equatable {
     let cost: Money
     let budget: Money
     let parents: Money
-    /// As the table's columns have them.
+    /// The formatted sums, in the order of the table's columns.
     let sums: [String]
 
     init(_ title: String, _ address: String?, _ cells: [String], _ sums: MealSums, _ figures: [MealSheets.Figure], _ visit: Visit) {
@@ -38,7 +38,7 @@ struct MonthRow: Encodable, Sendable, Equatable {
     }
 }
 
-/// A table of such rows, for the partial `month/table`.
+/// A table of `MonthRow`s, for the partial `month/table`.
 struct MonthTable: Encodable, Sendable, Equatable {
     let caption: String
     let corner: String
@@ -48,7 +48,7 @@ struct MonthTable: Encodable, Sendable, Equatable {
     let total: MonthRow?
 }
 
-/// The sheets of a school's classes in sums, and whether they agree with the books (SM-6).
+/// The page with the totals of each class's meal sheet, and whether they agree with Ledger (SM-6).
 struct MealSheetsPage: Page {
     static let template = "month/sheets"
     let title: String
@@ -90,7 +90,7 @@ struct MealSheetsPage: Page {
     }
 }
 
-/// The табель of one class (SM-6).
+/// The page of one class's monthly meal sheet («табель», SM-6).
 struct MealSheetPage: Page {
     struct Count: Encodable, Sendable, Equatable {
         let title: String
@@ -107,7 +107,7 @@ struct MealSheetPage: Page {
     struct Pupil: Encodable, Sendable, Equatable {
         let marks: [String]
         let row: MonthRow
-        /// Paid in and left; empty cells where they stand in another row of his.
+        /// The account's deposits and closing balance; empty cells if an earlier row of the pupil shows them.
         let account: [String]
     }
 

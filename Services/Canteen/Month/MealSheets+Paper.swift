@@ -6,7 +6,7 @@ import Spreadsheet
 import Web
 
 extension MealSheets {
-    /// Each class begins on a sheet of its own; several have their totals in front.
+    /// The printable meal sheets, each class on a new page; several classes are preceded by a summary.
     var paper: Paper {
         let parts = sheets.map(part(of:))
         return naming.paper(naming.visit.tr("Meal sheet"), parts.count == 1 ? parts : [summary] + parts)
@@ -31,7 +31,7 @@ extension MealSheets {
         return Paper.Part(visit.tr("All classes"), blocks: notices + [.table(table)], signatures: naming.signaturesOfSchool)
     }
 
-    /// A child who changed his class counts once.
+    /// How many children ate in the month; a child who changed class counts once.
     var eaters: Int { Set(sheets.flatMap(\.fed).map(\.person)).count }
 
     private func part(of sheet: MealSheet) -> Paper.Part {

@@ -5,11 +5,11 @@ import Kernel
 import Postgres
 import Web
 
-/// The sheets of a month as one reader has them, for page and paper: of the school, or of the class that the request names.
+/// A month's meal sheets as one user may see them, on page and paper: the school's, or the requested class's.
 struct MealSheets: Sendable {
     struct Query: Inputs {
         let month = SheetMonth.input
-        /// Without it, the children who were in no class.
+        /// The class to show; if absent, the children who were in no class.
         let schoolClass = Input.identifier("class")
     }
 
@@ -29,12 +29,12 @@ struct MealSheets: Sendable {
 
     let naming: MonthNaming
     let sheets: [MealSheet]
-    /// Empty for whoever reads names, and while the month lasts.
+    /// Each pupil's deposits and closing balance; empty for a user who sees names, and until the month is over.
     let accounts: [UUID: MealMonthAccount]
 
     var booked: BookedMonth { naming.booked }
 
-    /// A class that still exists is asked about by itself, so that its teacher is let in.
+    /// The subject of authorization: the requested class if it still exists, which admits its teacher; else the school.
     static let subject = RouteSubject.resolved { visit, tx in
         let school = try visit.uuid("school")
         guard let id = visit.query(query.schoolClass) else { return .school(school) }
@@ -42,7 +42,7 @@ struct MealSheets: Sendable {
         return found.hasEnded ? .school(school) : .schoolClass(id)
     }
 
-    /// - Parameter isOne: whether only the sheet that the query names is read; it is there even if nobody ate.
+    /// - Parameter isOne: whether to read only the requested class's sheet, which exists even if nobody ate.
     init(for visit: Visit, isOne: Bool, in transaction: borrowing Transaction) throws {
         let booked = try BookedMonth.of(visit.uuid("school"), SheetMonth(askedIn: visit), in: transaction)
         let schoolClass = isOne ? visit.query(Self.query.schoolClass) : nil
@@ -56,7 +56,7 @@ struct MealSheets: Sendable {
         accounts = naming.isNamed ? [:] : try booked.accounts(in: transaction)
     }
 
-    /// By the categories' titles; those without one come last.
+    /// Returns a sheet's rows grouped by category, ordered by title; the group without a category comes last.
     func groups(of sheet: MealSheet) -> [Group] {
         Dictionary(grouping: sheet.rows, by: \.category).map { category, rows in
             let ordered = rows.map { (key: naming.order(of: $0.person), row: $0) }.sorted { $0.key < $1.key }.map(\.row)
@@ -71,7 +71,7 @@ struct MealSheets: Sendable {
 
     func categories(of day: FedDay) -> String { day.parts.map { naming.category($0.category) }.joined(separator: ", ") }
 
-    /// The sums that these sheets show; subsidies only where there are any.
+    /// The columns of sums in these sheets; subsidies appear only if there are any.
     var figures: [Figure] {
         let visit = naming.visit
         let isSubsidised = sheets.contains { ($0.fed + $0.corrections).contains { $0.subsidy != .zero } }
@@ -80,12 +80,12 @@ struct MealSheets: Sendable {
             + [Figure(title: visit.tr("Parents, ₽")) { $0.parents }]
     }
 
-    /// The sign of a day in a row.
+    /// Returns a day's mark in a row: «+» for a child-day, «•» for a meal without the budget's money, else nothing.
     func mark(_ sums: MealSums?) -> String { sums.map { $0.childDays > 0 ? "+" : "•" } ?? "" }
 
     var legend: String { naming.visit.tr("«+»: a child-day, the category paid. «•»: ate without the budget's money.") }
 
-    /// The sheet's head: pupils, eaters, and how many of each category.
+    /// Returns the counts above a sheet: pupils in the class, children fed, and children of each category.
     func head(of sheet: MealSheet, _ groups: [Group]) -> [(title: String, count: Int)] {
         let visit = naming.visit
         return [
@@ -95,7 +95,7 @@ struct MealSheets: Sendable {
             + groups.map { ($0.title, $0.rows.count) }
     }
 
-    /// The address of a sheet's lines: of a child, of a day, or all.
+    /// Returns the address of the page with a sheet's transactions: of one child, of one day, or all.
     func lines(of sheet: MealSheet, child: UUID? = nil, day: Day? = nil) -> String {
         Routes.address(
             "/canteen/schools/{school}/meal-sheet/lines", booked.school,
@@ -104,7 +104,7 @@ struct MealSheets: Sendable {
 }
 
 extension MealSums {
-    /// What one of so many children's days cost, to the nearest kopeck.
+    /// Returns the average cost per child, rounded to the nearest kopeck.
     func price(among children: Int) -> Money {
         let count = Int64(max(children, 1))
         return Money(kopecks: cost.kopecks / count + (cost.kopecks % count * 2 >= count ? 1 : 0))

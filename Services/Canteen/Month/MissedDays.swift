@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Canteen's copy of Journal's register and timetable, reduced to who missed a whole day. Reasons are not kept.
+/// Canteen's copy of Journal's attendance and timetable, used to find who missed a whole day. Reasons are not stored.
 enum MissedDays {
     static let hearing = Hearing(
         queue: "canteen.attendance", prefetch: 400, batch: 100,
@@ -42,14 +42,14 @@ enum MissedDays {
             """)
     }
 
-    /// The lessons of the whole class; on a day that has only groups, all.
+    /// Returns the numbers of a day's whole-class lessons, or of all its lessons if it has only group lessons.
     private static func common(in day: ClassDayChanged) -> [Int] {
         let held = day.ended ? [] : day.lessons.filter { !$0.isCancelled && !$0.isClub }
         let whole = held.filter { $0.groupID == nil }
         return Set((whole.isEmpty ? held : whole).map(\.number)).sorted()
     }
 
-    /// The days on which these pupils missed every lesson of their class, and are noted as present at none.
+    /// Returns the days on which these pupils missed every lesson of their class and were marked present at none.
     static func byRegister(
         of pupils: [UUID], in month: SheetMonth, _ roster: MonthRoster, _ transaction: borrowing Transaction
     ) throws -> Set<FedDay.Key> {
@@ -72,7 +72,7 @@ enum MissedDays {
         return Set(whole.map { FedDay.Key(person: $0.0, day: $0.1) })
     }
 
-    /// The days for which their parents' notes say that they stay away.
+    /// Returns the whole days on which these pupils are absent according to their parents' notes.
     static func byNotes(of pupils: [UUID], in month: SheetMonth, _ transaction: borrowing Transaction) throws -> Set<FedDay.Key> {
         let notes = try transaction.rows(
             """

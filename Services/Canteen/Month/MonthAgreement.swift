@@ -4,10 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// A month's sales beside Ledger's books, payer by payer (SM-8).
+/// The comparison of a month's sales with Ledger's sums, payer by payer (SM-8).
 struct MonthAgreement: Sendable, Equatable {
     struct Difference: Sendable, Equatable {
-        /// Nil for the children's own accounts.
+        /// The category that pays; nil for the children's own accounts.
         let category: UUID?
         let sold: Money
         let booked: Money
@@ -15,22 +15,22 @@ struct MonthAgreement: Sendable, Equatable {
     }
 
     enum State: String, Sendable {
-        /// Ledger has told nothing of the month yet.
+        /// Ledger has not published sums for the month yet.
         case waiting
         case agrees
-        /// Up to Ledger's last count; sales have come since.
+        /// The sums agreed at Ledger's last count, and there have been sales since.
         case agreedThen
         case differs
     }
 
     let state: State
     let differences: [Difference]
-    /// All that was sold, and what of it the budget paid and what was no meal.
+    /// The total sold; `budget` is the part that the budget paid, and `buffet` the part for goods other than meals.
     let sold: Money
     let budget: Money
     let buffet: Money
 
-    /// Where the sums of a payer differ, with the days that do.
+    /// Returns each payer whose sold and booked totals differ, with the days on which they differ.
     static func differences(sold: [MealMonthSum], booked: [MealMonthSum]) -> [Difference] {
         Set((sold + booked).map(\.categoryID)).compactMap { payer -> Difference? in
             let (ours, theirs) = (sold.filter { $0.categoryID == payer }, booked.filter { $0.categoryID == payer })
@@ -73,14 +73,14 @@ struct MonthAgreement: Sendable, Equatable {
     }
 }
 
-/// The same in words, for the partial `month/agreement`.
+/// A `MonthAgreement` as sentences, for the partial `month/agreement`.
 struct AgreementShown: Encodable, Sendable, Equatable {
     let state: String
     let isWrong: Bool
     let isWaiting: Bool
     let sentence: String
     let differences: [String]
-    /// The first day that differs, sale by sale; for the accountant.
+    /// The address of the sales report of the first day that differs; only for the accountant.
     let dayReport: String?
 
     init(_ agreement: MonthAgreement, _ naming: MonthNaming) {

@@ -3,10 +3,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What would make a month's papers wrong, to be looked at before it is closed (SM-12). None of it forbids the closing.
+/// The problems that would make a month's reports wrong, to be reviewed before closing (SM-12); none blocks it.
 struct MonthChecks: Sendable {
     enum Kind: String, Sendable, CaseIterable {
-        /// Fed on a day that he missed, by the register or by his parents' note.
+        /// A child was charged for a day on which he was absent, by the attendance register or a parents' note.
         case absent
         /// The budget paid, but by today's data the category does not hold on that day, or its rate is lower.
         case overclaimed
@@ -16,7 +16,7 @@ struct MonthChecks: Sendable {
         case unsettled
         /// A day with a menu on which nobody of a class with free meals was charged.
         case unconfirmed
-        /// Numbers of a till's sales that have not come in.
+        /// A till's sale numbers have gaps: some of its sales have not arrived.
         case notSent
     }
 
@@ -33,7 +33,7 @@ struct MonthChecks: Sendable {
         var amount: Money = .zero
     }
 
-    /// A pupil's category in one class, with its rates.
+    /// The period in which a pupil has a category while in one class, with the category's rates.
     private struct Holding: Sendable {
         let person: UUID
         let classID: UUID
@@ -46,10 +46,10 @@ struct MonthChecks: Sendable {
         func rate(on day: Day) -> Money? { from <= day && day <= until ? rates.last { $0.from <= day }?.amount : nil }
     }
 
-    /// By day.
+    /// The problems found, ordered by day.
     let findings: [Finding]
 
-    /// - Parameter days: all that stand in the month.
+    /// - Parameter days: all of the month's entries, corrections included.
     init(of booked: BookedMonth, days: [FedDay], _ roster: MonthRoster, today: Day, in transaction: borrowing Transaction) throws {
         let (school, month) = (booked.school, booked.month)
         let fed = days.filter { month.contains($0.day) }

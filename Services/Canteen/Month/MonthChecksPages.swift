@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What must be looked at before a month is closed, each with what to do about it (SM-12).
+/// The page of problems to review before a month is closed, each with advice on what to do (SM-12).
 struct MonthChecksPage: Page {
     struct Item: Encodable, Sendable, Equatable {
         let who: String
@@ -11,7 +11,7 @@ struct MonthChecksPage: Page {
         let days: String
         let amount: String?
         let address: String?
-        /// The account's statement, where the accountant asks for a refund.
+        /// The address of the account's statement, where the accountant can request a refund.
         var statement: String?
     }
 
@@ -31,9 +31,9 @@ struct MonthChecksPage: Page {
     let months: Pager
     let isClosed: Bool
     let agreement: AgreementShown
-    /// Those that found something.
+    /// The checks that found problems.
     let checks: [Check]
-    /// The titles of the others.
+    /// The titles of the checks that found nothing.
     let passed: [String]
     let back: String
 
@@ -82,7 +82,7 @@ struct MonthChecksPage: Page {
     }
 }
 
-/// Canteen's steps with their state: a fragment of Ledger's page of the month.
+/// Canteen's steps in closing a month, each with its state: a fragment of Ledger's page of the month.
 struct MonthStepsPage: Page {
     struct Step: Encodable, Sendable, Equatable {
         let title: String
@@ -133,7 +133,7 @@ struct MonthStepsPage: Page {
     }
 }
 
-/// Whether the sheets agree with the books: a fragment of Ledger's papers.
+/// A fragment of Ledger's reports that says whether the meal sheets agree with Ledger's sums.
 struct MonthAgreementPage: Page {
     static let template = "month/agreed"
     let title: String
@@ -152,7 +152,7 @@ struct MonthAgreementPage: Page {
 private struct CheckedMonth: Sendable {
     let naming: MonthNaming
     let agreement: MonthAgreement
-    /// None in a closed month: today's documents and rates say nothing about it.
+    /// The problems found; empty in a closed month, to which today's documents and rates do not apply.
     let findings: [MonthChecks.Finding]
 
     init(for visit: Visit, in transaction: borrowing Transaction) throws {

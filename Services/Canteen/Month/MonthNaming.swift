@@ -6,9 +6,9 @@ import Paper
 import Postgres
 import Web
 
-/// How pupils, classes and categories are called on a month's pages and papers for one reader.
+/// The labels of pupils, classes and categories in a month's pages and printouts, for one user.
 ///
-/// Nobody reads a pupil's name beside his account (ID-33, D-05): the school's people read names, and the accountant account numbers.
+/// Nobody sees a pupil's name beside his account (ID-33, D-05): school staff see names, the accountant account numbers.
 struct MonthNaming: Sendable {
     let booked: BookedMonth
     let roster: MonthRoster
@@ -16,8 +16,8 @@ struct MonthNaming: Sendable {
     let visit: Visit
 
     /// - Parameters:
-    ///   - people: who has a line in the month.
-    ///   - isOfAccounts: whether the paper shows what meal accounts paid; one that does not has names for everybody.
+    ///   - people: the pupils who have entries in the month.
+    ///   - isOfAccounts: whether the report shows what meal accounts paid; if not, every user sees names.
     init(_ booked: BookedMonth, people: Set<UUID>, isOfAccounts: Bool = true, for visit: Visit, in transaction: borrowing Transaction)
         throws
     {
@@ -37,7 +37,7 @@ struct MonthNaming: Sendable {
         return [isNamed ? seat?.name : seat?.account].compactMap(\.self).first { !$0.isEmpty } ?? visit.tr("Data erased")
     }
 
-    /// Orders pupils as they are shown, so that the order of account numbers tells nothing of names.
+    /// Returns a pupil's sort key from the label shown, so that the order of account numbers reveals no names.
     func order(of id: UUID) -> String { "\(pupil(id).folded) \(id.text)" }
 
     func schoolClass(_ id: UUID?) -> String { id.flatMap { roster.titles.classes[$0]?.text } ?? visit.tr("No class") }
@@ -48,7 +48,7 @@ struct MonthNaming: Sendable {
         id.map { roster.titles.categories[$0] ?? visit.tr("Category") } ?? visit.tr("Without a category")
     }
 
-    /// Nil for a closed month.
+    /// The notice that the month's figures may still change; nil for a closed month.
     var notClosed: String? { booked.isClosed ? nil : visit.tr("The month is not closed: its figures may still change.") }
 
     var signatureOfDirector: Paper.Signature { .init(visit.tr("Director"), name: roster.signer(.director)) }

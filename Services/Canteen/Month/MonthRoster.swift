@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who stands on a month's papers, in which class on which day, and what everything is called: as it is today, or was at the closing.
+/// The pupils, classes, signers and titles in a month's reports: current for an open month, frozen for a closed one.
 struct MonthRoster: Sendable {
     struct Titles: Codable, Sendable, Equatable {
         var school: String = ""
@@ -12,38 +12,38 @@ struct MonthRoster: Sendable {
         var categories: [UUID: String] = [:]
     }
 
-    /// A pupil's stay in a class of the school, or a role of somebody who signs.
+    /// A pupil's stay in a class of the school, or the role of a person who signs the reports.
     struct Seat: Sendable, Equatable {
         let person: UUID
         var role: Role?
         var classID: UUID?
         var from: Day?
         var until: Day?
-        /// Empty once he is erased.
+        /// The person's name; empty once the person's data is erased.
         let name: String
         var account: String = ""
     }
 
     private(set) var titles: Titles
-    /// Each pupil's stays, oldest first; one without a class for whoever was in none.
+    /// Each pupil's stays, oldest first; a pupil who was in no class has one seat without a class.
     private(set) var pupils: [UUID: [Seat]]
     let signers: [Seat]
 
-    /// The stay of a day. Who ate at the school on the day he left it, or before he was entered, counts with his nearest class.
+    /// Returns a pupil's stay on a day; a day after leaving or before enrolment counts with the nearest stay.
     func seat(of pupil: UUID, on day: Day) -> Seat? { pupils[pupil]?.last { ($0.from ?? day) <= day } ?? pupils[pupil]?.first }
 
-    /// Who was in a class on any day of a month.
+    /// Returns how many pupils were in a class on any day of a month.
     func members(of schoolClass: UUID?, in month: SheetMonth) -> Int {
         pupils.values.count { $0.contains { $0.classID == schoolClass && $0.overlaps(month) } }
     }
 
-    /// The name of the one who has a role; empty, to be written by hand, where none or several have it.
+    /// Returns the name of a role's holder; empty, to be written by hand, if none or several have the role.
     func signer(_ role: Role, of schoolClass: UUID? = nil) -> String {
         let holders = signers.filter { $0.role == role && $0.classID == schoolClass }
         return holders.count == 1 ? holders.first?.name ?? "" : ""
     }
 
-    /// Whoever has ever been in a class: the only ones who can stand on its sheet.
+    /// Returns everybody who has ever been in a class, as only they can appear on its sheet.
     static func candidates(for schoolClass: UUID, of booked: BookedMonth, in transaction: borrowing Transaction) throws -> [UUID] {
         try Directory.stays(inClasses: [schoolClass], in: transaction).map(\.personID)
             + transaction.rows(
@@ -68,7 +68,7 @@ struct MonthRoster: Sendable {
 }
 
 extension MonthRoster {
-    /// - Parameter named: who has a line in the month; the school's other pupils of that month are there too.
+    /// - Parameter named: the pupils with entries in the month; the school's other pupils of that month are added.
     init(of booked: BookedMonth, with named: Set<UUID>, in transaction: borrowing Transaction) throws {
         guard let kept = booked.titles else {
             self = try Self.current(booked, with: named, in: transaction)

@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// The sheets of the classes, the compensation at home, and what to look at before a month is closed.
+/// Routes for the classes' meal sheets, the compensation for children taught at home, and the checks before closing.
 struct MonthRoutes {
     let database: Database
 

@@ -10,7 +10,7 @@ struct SheetLinesPage: Page {
         let what: String
         let cost: Money
         let costText: String
-        /// Who paid which part.
+        /// A text that splits the cost among budget, subsidy and parents.
         let shares: String
     }
 

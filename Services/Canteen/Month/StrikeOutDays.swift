@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Strikes days out of a child's compensation with a reason, and puts them back (SM-10). A closed month takes neither.
+/// Strikes days out of a child's compensation with a reason, or restores them (SM-10); refused in a closed month.
 struct StrikeOutDays {
     struct Striking: Inputs {
         let month = SheetMonth.input
@@ -62,7 +62,7 @@ struct StrikeOutDays {
         return Self.saved(month, of: school)
     }
 
-    /// Locks an open month and finds a child by what the reader's own list calls him.
+    /// Locks an open month and finds a child by the id in the user's own list, which may be an alias.
     private static func find(
         _ child: UUID, _ month: SheetMonth, of school: UUID, _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> CompensationList.Child? {

@@ -4,9 +4,10 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps Ledger's sums of a month, and freezes its papers when it is closed (SM-12).
+/// Stores Ledger's sums of a month, and freezes the month's reports when it is closed (SM-12).
 ///
-/// The sales of a closed month need no copy, for Ledger puts nothing more into it. Names, classes, titles and the compensation do.
+/// Names, classes, titles and the compensation are copied. Sales are not, since Ledger posts nothing more to a closed
+/// month.
 enum WhenMonthIsBooked {
     static let hearing = Hearing(
         queue: "canteen.months", [.each(MealMonthChanged.self) { heard, tx, _ in try react(to: heard, in: tx) }.kept(in: "booked_month")])
