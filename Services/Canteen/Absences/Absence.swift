@@ -6,12 +6,12 @@ import Postgres
 /// What is known of a child's absence on a day.
 struct Absence: Sendable, Equatable {
     let reason: AbsenceNoteReason
-    /// Whether the note came before ordering closed; nil when he is away for a part of the day and may well eat.
+    /// Whether the absence note came before ordering closed; nil if the child is away for part of the day and may eat.
     let isInTime: Bool?
-    /// The part of the day; nil at an end that is open.
+    /// The hours of an absence for part of the day; nil for an open start or end.
     let from: TimeOfDay?
     let until: TimeOfDay?
-    /// The note was withdrawn or changed after ordering had closed: he comes, and nothing was cooked for him.
+    /// Whether the note was withdrawn or changed after ordering closed, so that the child comes but has no meal.
     var isTakenBack = false
 
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Absence] {

@@ -3,7 +3,7 @@ import Kernel
 import Web
 
 extension Absence {
-    /// What the class's teacher and the tutor read beside a name.
+    /// Returns the tag about this absence that the class teacher and the tutor see beside the pupil's name.
     func tag(_ visit: Visit) -> Tag {
         if isTakenBack, isInTime == true { return .wait(visit.tr("the note was taken back, no meal was ordered")) }
         let why =

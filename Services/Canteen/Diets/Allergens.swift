@@ -5,7 +5,7 @@ import Web
 /// A dish or a product of the buffet.
 protocol Food {
     var name: String { get }
-    /// In the kitchen's words: «молоко, глютен», or «нет» for none. Empty until somebody has checked.
+    /// The allergens as the kitchen wrote them: «молоко, глютен», or «нет» for none. Empty until checked.
     var allergens: String { get }
 }
 
@@ -15,25 +15,27 @@ extension Product: Food {}
 extension Food {
     var isChecked: Bool { !allergens.allSatisfy { $0.isWhitespace || $0 == "?" } }
 
-    /// Whether the kitchen has checked it and found no allergen.
+    /// Whether the kitchen has checked the food and found no allergen.
     var isFreeOfAllergens: Bool {
         isChecked
             && ["", "нет", "нет аллергенов", "без аллергенов", "отсутствуют", "no", "none"].contains(
                 allergens.foldedWords.joined(separator: " "))
     }
 
-    /// «содержит: молоко» or «аллергенов нет»; nil if it was never checked.
+    /// Returns the allergens as a phrase, «содержит: молоко» or «аллергенов нет»; nil if they were never checked.
     func contents(_ visit: Visit) -> String? {
         guard isChecked else { return nil }
         return isFreeOfAllergens ? visit.tr("no allergens") : visit.tr("contains: %@", allergens)
     }
 }
 
-/// What a child's allergies say about a dish or a product. It is a hint to the cook, the cashier and the family, and refuses no sale.
+/// A warning about a dish or product for a child with allergies.
+///
+/// It is a hint to the cook, the cashier and the family, and blocks no sale.
 enum AllergyWarning: Sendable, Equatable {
-    /// Its name or its allergens match these allergies.
+    /// The food's name or allergens match these allergies of the child.
     case matches([String])
-    /// Nothing matches, but nobody has checked it.
+    /// No allergy matches, but nobody has checked the food's allergens.
     case notChecked
 
     /// Nil for a child without allergies, and for food that was checked and matches none.
@@ -54,9 +56,9 @@ enum AllergyWarning: Sendable, Equatable {
 
 /// The meals and products that a till marks for one child, by the identifiers under which they are sold.
 struct AllergyMarks: Sendable, Equatable {
-    /// It matches an allergy; of a meal, one of its dishes does.
+    /// The products that match an allergy, and the meals with such a dish.
     private(set) var allergic: [UUID] = []
-    /// It was never checked; of a meal, one of its dishes that match no allergy.
+    /// The products, and the meals with a dish, that match no allergy but were never checked.
     private(set) var unchecked: [UUID] = []
 
     init(for diets: [Diet], meals: [MenuOfDay.Served], products: [Product]) {
@@ -72,7 +74,7 @@ struct AllergyMarks: Sendable, Equatable {
 }
 
 extension Diet {
-    /// Whether a dish or a product has what this child must not eat, as far as its name and the kitchen's words tell.
+    /// Whether a dish or product matches this allergy, judging by its name and its listed allergens.
     ///
     /// Words are compared by their beginnings, so that «орехи» finds «ореховый». It errs towards one warning too many.
     func isTouched(by food: some Food) -> Bool {

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a child must not eat, or must eat otherwise (BY-07). It is the child's, so it goes with him to another class or school.
+/// A child's allergy or special diet (BY-07). It is stored by child, so it survives a change of class or school.
 struct Diet: Sendable, Equatable {
     enum Kind: String, Sendable, CaseIterable {
         case allergy
@@ -37,12 +37,12 @@ struct Diet: Sendable, Equatable {
         return Dictionary(grouping: try found(condition, in: transaction), by: \.personID)
     }
 
-    /// The same for the child's family, which needs no consent.
+    /// Returns a child's diets on a day for the family, which needs no consent to read them.
     static func forFamily(of child: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Diet] {
         try found("person_id = \(child) and (until_on is null or until_on >= \(day))", in: transaction)
     }
 
-    /// «аллергия: орехи»; what the nurse has not confirmed is said to be the parents' word.
+    /// Returns the diet's label («аллергия: орехи»), marked as the parents' word until the nurse confirms it.
     func words(_ visit: Visit) -> String {
         let text = kind == .allergy ? visit.tr("allergy: %@", what) : visit.tr("diet: %@", what)
         return isConfirmed ? text : visit.tr("%@ (as the parents say)", text)

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The family or the nurse tells of a diet, confirms it or ends it.
+/// The forms with which the family or the nurse adds, confirms or ends a diet.
 struct DietForm {
     struct Fields: Inputs {
         let token = Input.identifier("id").optional

@@ -18,7 +18,7 @@ struct DietPage: Page {
     /// A dish of the child's meals today, or a product of the buffet, that matches an allergy or was never checked.
     struct Risk: Encodable, Sendable, Equatable {
         let name: String
-        /// The meal, or the buffet.
+        /// Where the food is served: the meal's name, or the buffet.
         let place: String
         let warning: Tag
     }
@@ -27,7 +27,7 @@ struct DietPage: Page {
     let title: String
     let section = "meals"
     let name: String
-    /// For the nurse, who has many children of one name: surname, name and class.
+    /// The pupil's surname, name and class; only for the nurse, who sees many children of the same first name.
     let pupil: String?
     let accent: String
     let diets: [Row]
@@ -35,7 +35,7 @@ struct DietPage: Page {
     let risks: [Risk]
     let address: String
     let mayChange: Bool
-    /// Why the school reads nothing, and nothing can be added; nil while it may.
+    /// A notice that without the health consent the school sees no diets and none can be added; else nil.
     let withheld: String?
     /// The form's token: a form that is sent twice adds one diet.
     let once: String
@@ -53,7 +53,7 @@ extension DietPage {
         let risks: [Risk]
     }
 
-    /// What matches an allergy comes before what was never checked.
+    /// Returns today's dishes and the buffet's products that match an allergy, then those never checked.
     private static func risks(for child: ChildRecord, _ diets: [Diet], _ visit: Visit, in tx: borrowing Transaction) throws -> [Risk] {
         guard !child.hasLeft, diets.contains(where: { $0.kind == .allergy }) else { return [] }
         let isDayOff = try MealCalendar.of(child.schoolID, on: visit.today, in: tx).isDayOff(visit.today, for: child.classID)

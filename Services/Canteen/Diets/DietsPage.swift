@@ -11,7 +11,7 @@ struct DietsPage: Page {
         let className: String
         let what: String
         let address: String
-        /// Nil when it is confirmed.
+        /// The address that confirms the diet; nil once it is confirmed.
         let confirmation: String?
         let id: UUID
     }
@@ -34,7 +34,7 @@ struct DietsPage: Page {
     let isEmpty: Bool
     let waitingCount: Int
     let knownCount: Int
-    /// The one that the nurse has just confirmed.
+    /// The diet that the nurse has just confirmed.
     let confirmed: Row?
 }
 
@@ -46,7 +46,7 @@ extension DietsPage {
 
     static let confirmedID = Input.identifier("confirmed").optional
 
-    /// The pupils of a class, or those whose names begin with the typed words.
+    /// Returns the pupils of the typed class, or those whose names begin with the typed words.
     private static func pupils(_ typed: String, among children: [ChildRecord]) -> [ChildRecord] {
         if let name = ClassName(typed), children.contains(where: { $0.className == name }) {
             return children.filter { $0.className == name }
@@ -95,12 +95,12 @@ extension DietsPage {
     }
 }
 
-/// How many of them wait, as a line above the nurse's first page: a fragment of other pages.
+/// A fragment above the nurse's first page that counts the diets waiting for confirmation.
 struct DietsWaitingPage: Page {
     static let template = "diets/waiting"
     let title: String
     let section = "diets"
-    /// Nil when none does.
+    /// The sentence with the count; nil when no diet is waiting.
     let waiting: String?
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -5,7 +5,7 @@ import Postgres
 
 /// A family's consent to information about its child's health (ID-38). Once it is taken back, only the family reads the child's diets.
 ///
-/// While nobody has decided they are read: an allergy that parents have told the school of must not vanish by their silence.
+/// Until the family decides, staff see the diets: a reported allergy must not vanish for lack of an answer.
 enum HealthConsent {
     static let hearing = Hearing(queue: "canteen.consents", [.each(ConsentChanged.self) { heard, tx, _ in try remember(heard, in: tx) }])
 

@@ -2,13 +2,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The kitchen or the class teacher says which ration a class and some of its children eat.
+/// Stores which ration a class and some of its children eat, as chosen by the kitchen or the class teacher.
 struct ChooseRations {
     let schoolClass: UUID
     let school: UUID
-    /// Nil: as the name of the ration says.
+    /// The class's ration; nil lets the grades in the rations' names decide.
     let ofClass: ServedRation?
-    /// Those who eat otherwise than their class; nil for whom that is over.
+    /// Individual rations by child; a nil value returns the child to the class's ration.
     let ofChildren: [UUID: String?]
     let by: UUID
 

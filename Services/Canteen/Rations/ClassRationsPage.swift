@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Which ration a class eats, and who of it eats another one.
+/// The page for choosing a class's ration and individual rations for its pupils.
 struct ClassRationsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let choice: Field
@@ -20,7 +20,7 @@ struct ClassRationsPage: Page {
     let hasRations: Bool
     let none: StateBlock
     let saved: String?
-    /// Whether the form has come back with errors: then nobody is folded away.
+    /// Whether the form failed validation; then no pupil's row is collapsed.
     let isRefused: Bool
 }
 

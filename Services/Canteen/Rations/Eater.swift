@@ -3,16 +3,16 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What decides which of a menu's rations somebody eats.
+/// The facts about a child that decide which of a menu's rations the child eats.
 struct Eater: Sendable, Hashable {
     /// The rations chosen for the child, for his category, for his subsidy and for his class, in this order of precedence.
     var rations: [String] = []
     var shift: String?
     var grade: Int?
-    /// The meals that his categories pay for.
+    /// The meals that the child's free-meal categories pay for.
     var covered: Set<MealKind> = []
 
-    /// His own meals of a day's menu in the order of the day; none where the menu has nothing for him.
+    /// Returns the meals of the child's ration and shift in the order of the day; empty if the menu has none.
     func meals(of served: [MenuOfDay.Served]) -> [MenuOfDay.Served] {
         guard let ration = ration(among: served.map(\.meal.ration)) else { return [] }
         let own = served.filter { $0.meal.ration == ration }
@@ -20,7 +20,7 @@ struct Eater: Sendable, Hashable {
         return own.filter { $0.meal.shift == shift }.inOrderOfDay
     }
 
-    /// The first chosen ration that the menu has; else the ration that is named after his grade; else one that is for everybody.
+    /// Returns the first chosen ration among `names`; else the one for the child's grade; else one for everybody.
     private func ration(among names: [String]) -> String? {
         if let said = rations.first(where: names.contains) { return said }
         let known = names.map { (name: $0, meaning: RationName.of($0)) }.filter { !$0.meaning.isForFew }
@@ -30,9 +30,9 @@ struct Eater: Sendable, Hashable {
 }
 
 extension Eater {
-    /// How these children eat on a day.
+    /// Returns each child's `Eater` on a day, by child id.
     ///
-    /// - Parameter classOf: each child's class on that day; today's counts for whoever is missing there.
+    /// - Parameter classOf: each child's class on that day; a child missing from it counts in today's class.
     static func of(
         _ children: [ChildRecord], classes classOf: [UUID: ClassRecord] = [:], on day: Day, in transaction: borrowing Transaction
     ) throws -> [UUID: Eater] {
@@ -75,7 +75,7 @@ extension Eater {
 }
 
 extension [MenuOfDay.Served] {
-    /// Breakfast first, whatever the order in which the kitchen wrote them.
+    /// The meals sorted from breakfast on, whatever the order in which the kitchen wrote them.
     var inOrderOfDay: [MenuOfDay.Served] {
         enumerated().sorted { ($0.element.meal.kind.position, $0.offset) < ($1.element.meal.kind.position, $1.offset) }.map(\.element)
     }

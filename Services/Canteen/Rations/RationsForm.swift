@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Saves which ration a class and its children eat; what the form does not have stays.
+/// Saves which ration a class and its children eat; choices that the form does not send are unchanged.
 struct RationsForm {
     struct Fields: Inputs {
         let ofClass = CanteenInputs.offered(

@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// Who eats what of the menu, class by class: for the kitchen.
+/// The kitchen's page that shows which ration each class eats.
 struct RationsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let address: String
-        /// What the class eats of the newest menu; nil where the menu has nothing for it.
+        /// The class's ration in the next menu, or else the latest; nil if that menu has nothing for the class.
         let ration: String?
-        /// How many of the class eat otherwise.
+        /// A text counting the class's children with an individual ration; nil if there are none.
         let others: String?
     }
 

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Subsidies as Ledger tells them: a child eats the ration that the school cooks for his.
+/// Canteen's copy of Ledger's subsidies; a child with a subsidy eats the ration chosen for that subsidy.
 enum KnownSubsidy {
     static func remember(_ heard: Received<SubsidyChanged>, in transaction: borrowing Transaction) throws {
         let subsidy = heard.event

@@ -4,13 +4,13 @@ import Kernel
 import Postgres
 import Web
 
-/// Which ration goes with which subsidy: `title` and `ration` come in pairs.
+/// Saves the ration chosen for each subsidy or category; the fields `title` and `ration` come in pairs.
 struct SubsidyRationsForm {
     struct Fields: Inputs {
         let title = CanteenInputs.offered("title")
         let ration = CanteenInputs.offered("ration")
 
-        /// Pair by pair, since an empty ration keeps its place: it means «as the class».
+        /// Reads the titles and rations pair by pair, so that an empty ration («as the class») keeps its position.
         func pairs(in reader: FormReader) throws -> [(title: String, ration: String)] {
             let sent = reader.form.values
             return try zip(sent[title.name] ?? [], sent[ration.name] ?? []).map { one, other in

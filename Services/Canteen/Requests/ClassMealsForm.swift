@@ -4,17 +4,17 @@ import Kernel
 import Postgres
 import Web
 
-/// Saving a class's request.
+/// The form that saves a class's meal order.
 struct ClassMealsForm {
-    /// Places are named as `child.meal`.
+    /// The form's fields; a checkbox's value is `<child id>.<meal>`.
     struct Fields: Inputs {
         let day = CanteenInputs.day
         let isStanding = CanteenInputs.isStanding
-        /// The places that are ticked.
+        /// The checkboxes that are ticked.
         let eats = Input.line("eats", maximumLength: 100).many
-        /// Those that were ticked when the page was made.
+        /// The checkboxes that were ticked when the page was rendered.
         let was = Input.line("was", maximumLength: 100).many
-        /// All that the page showed.
+        /// All the checkboxes that the page showed.
         let seen = Input.line("seen", maximumLength: 100).many
         /// A meal that is ordered for everybody, in place of the ticks.
         let forEverybody = Input.choice("all", of: MealKind.allCases).optional
@@ -23,7 +23,7 @@ struct ClassMealsForm {
     static let inputs = Fields()
     let database: Database
 
-    /// Writes only the ticks that this reader changed, so that a colleague's changes to other children stay.
+    /// Saves a class's order; for a single day only the ticks that this user changed, so a colleague's changes stay.
     func order(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let (reader, inputs) = (try await visit.formReader(), Self.inputs)

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A class's request for a day: who eats what, to be changed until the kitchen cooks (CA-06).
+/// The page of a class's meal order for a day, which can be changed until ordering closes (CA-06).
 struct ClassMealsPage: Page {
     /// A meal of the day.
     struct Column: Encodable, Sendable, Equatable {
@@ -13,7 +13,7 @@ struct ClassMealsPage: Page {
         let portions: String
         /// How many of those portions are for children who turned out to be absent.
         let absent: String?
-        /// The list of who ate; nil for a future day, and for a reader who may not confirm meals.
+        /// The address of the list of who ate; nil for a future day, and for a user who may not confirm meals.
         let eaten: String?
     }
 
@@ -23,11 +23,11 @@ struct ClassMealsPage: Page {
         /// For screen readers: «Белова Маша: Обед».
         let words: String
         let isOrdered: Bool
-        /// Whether the class's teacher decides about it now.
+        /// Whether the class teacher can change this checkbox now.
         let isOpen: Bool
         /// Whether the child's ration has this meal.
         let isServed: Bool
-        /// Why the teacher does not decide: the family has.
+        /// A note that the family has ordered or cancelled the meal, so the teacher cannot change it.
         let reason: String?
     }
 
@@ -48,11 +48,11 @@ struct ClassMealsPage: Page {
     let rows: [Row]
     let isEmpty: Bool
     let nothing: StateBlock
-    /// Until when it can be changed, or that it is over.
+    /// A sentence on when ordering closes or closed.
     let deadline: String
     let isOpen: Bool
     let rations: String
-    /// The class's табель of this month; nil for a reader who does not see it.
+    /// The address of the class's meal sheet for this month; nil for a user who may not see it.
     let sheet: String?
     /// Children for whom the menu has no ration.
     let unserved: String?
@@ -140,7 +140,7 @@ extension ClassMealsPage {
         let neighbours: (before: Day?, after: Day?)
         let rules: OrderRules
         let places: Places
-        /// What each child can spend, as last heard; without those of whom nothing is known.
+        /// Each child's available money, by Ledger's latest events; children with no known account have no entry.
         let free: [UUID: Money]
         let mayConfirm: Bool
         let seesSheet: Bool

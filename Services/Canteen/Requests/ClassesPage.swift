@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// The classes whose meals the reader orders or confirms, with each one's portions of a day.
+/// The page of the classes whose meals the user orders or confirms, with each class's portions on a day.
 struct ClassesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let address: String
-        /// «Завтрак 24, Обед 26».
+        /// The portions ordered by meal: «Завтрак 24, Обед 26».
         let ordered: String?
         /// What is still to be done for the class: a request, a confirmation, or unpaid meals.
         let waits: String?
@@ -67,7 +67,7 @@ extension ClassesPage {
             : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
     }
 
-    /// Whoever has one class goes straight to it.
+    /// The address of the user's only class, to redirect to; nil unless there is exactly one.
     var only: String? { classes.count == 1 ? classes.first?.address : nil }
 
     private struct Reading: Sendable {

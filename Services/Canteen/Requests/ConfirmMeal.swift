@@ -6,20 +6,20 @@ import Messaging
 import Postgres
 import Web
 
-/// At the meal the tutor says who of the class ate, and each of them is charged by himself (CA-07, AC-13, D-02).
+/// Charges each pupil of a class whom the tutor marks as having eaten a meal, one sale each (CA-07, AC-13, D-02).
 ///
-/// A child has one sale for one meal of a day, whose identifier follows from the three: whoever confirms again, from whichever page or
-/// copy, finds it there and charges nobody twice. Nobody waits at a till, so the charge never expires: it is posted or declined
-/// when Ledger hears of it. Whoever could not pay is tried again when the tutor asks for it, by a new attempt of the same sale; a charge
-/// that was taken back is followed by a new sale. Whoever bought the meal at a till is charged only for a second portion.
+/// A sale's id is derived from child, meal and day, so confirming again, from any page or instance, charges nobody
+/// twice. No till waits, so the charge never expires: Ledger posts or declines it on arrival. A declined charge is
+/// retried at the tutor's request as a new attempt of the same sale; an undone charge is followed by a new sale. A
+/// child who bought the meal at a till is charged only for a second portion.
 ///
-/// Whoever has not eaten pays nothing, unless the school's rule is that what was cooked for him is paid. That rule spares a meal that a
-/// category covers: the budget pays only for what was eaten (SM-5), and the family does not owe its part.
+/// A child who has not eaten pays nothing, unless the school charges for meals cooked and not eaten. That rule spares a
+/// meal that a category covers: the budget pays only for what was eaten (SM-5), and the family does not owe its part.
 struct ConfirmMeal {
     enum Refused: Error, Equatable {
         /// The day has not come, or is too long ago.
         case notNow
-        /// The ticks come to this sum, and the tutor was shown another.
+        /// The ticks add up to this sum, which differs from the one that the tutor was shown.
         case otherSum(Money)
     }
 
@@ -34,7 +34,9 @@ struct ConfirmMeal {
     /// The sum on the tutor's button; nil for a program, which charges in one step.
     var shownSum: Money?
 
-    /// - Parameter takenBack: how many charges for this meal were taken back before.
+    /// Returns the deterministic id of the sale for a child's meal on a day.
+    ///
+    /// - Parameter takenBack: how many earlier charges for this meal were undone.
     static func saleID(of child: UUID, _ meal: MealKind, on day: Day, takenBack: Int = 0) -> UUID {
         .derived(from: child, "meal \(day) \(meal.rawValue)" + (takenBack == 0 ? "" : " after \(takenBack)"))
     }
@@ -66,7 +68,7 @@ struct ConfirmMeal {
         return charges.count
     }
 
-    /// An attempt that is stored and still to be told to Ledger.
+    /// A stored attempt whose charge has not been sent to Ledger yet.
     private struct Asked {
         let sale: UUID
         let number: Int
@@ -109,13 +111,13 @@ struct ConfirmMeal {
         }
     }
 
-    /// What the sale and the charge are called, always in Russian.
+    /// Returns the name of a child's sale and charge, always in Russian.
     private func title(of child: UUID, saysDay: Bool = false) -> String {
         let title = SellGoods.russianTitle(meal) + (saysDay ? " за \(Format(.russian).date(day))" : "")
         return [ticks.eaten, ticks.again, ticks.second].contains { $0.contains(child) } ? title : "\(title), не отменён вовремя"
     }
 
-    /// A new attempt for those who could not pay; at the price of the first one.
+    /// Starts a new attempt for each refused sale, at the sale's original price.
     private func retry(_ refused: [UUID], in transaction: borrowing Transaction) throws -> [Asked] {
         guard !refused.isEmpty else { return [] }
         // Sales before attempts, always, so that no two wait for each other; whoever comes second finds it pending.
@@ -136,7 +138,9 @@ struct ConfirmMeal {
         return asked
     }
 
-    /// What each attempt says of its meal, stored with its sale. Categories are looked up for each attempt: one may be given after a refusal.
+    /// Stores with each sale, and returns, the portions and the budget's benefit for its attempt.
+    ///
+    /// Categories are looked up for every attempt, since a child may get one after a refusal.
     private func describe(_ attempts: [Asked], among places: [Place], school: UUID, in transaction: borrowing Transaction) throws
         -> [SoldMeals]
     {
@@ -157,7 +161,9 @@ struct ConfirmMeal {
         return meals
     }
 
-    /// The statement has a charge under the day when it was made, so an earlier meal says its day: «Обед за 19 ноября».
+    /// Builds the charge command for an attempt.
+    ///
+    /// Statements list a charge under its posting day, so an earlier meal names its own: «Обед за 19 ноября».
     private func charge(_ asked: Asked, _ meals: SoldMeals, today: Day, at now: Date) -> Charge {
         Charge(
             chargeID: asked.chargeID, saleID: asked.sale, attempt: asked.number, personID: asked.child, amount: asked.amount,

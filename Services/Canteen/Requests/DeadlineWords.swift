@@ -3,7 +3,7 @@ import Kernel
 import Web
 
 extension OrderRules {
-    /// When a day closes, as its reader says it: «9:00», «22 декабря, 9:00».
+    /// Returns a day's ordering deadline as text: «9:00» if it is today, else «22 декабря, 9:00».
     func closing(of day: Day, in zone: SchoolZone, _ visit: Visit) -> String {
         let until = deadline(for: day, in: zone)
         let format = Format(visit.language, zone: zone)

@@ -6,17 +6,17 @@ import Messaging
 import Postgres
 import Web
 
-/// Saying who ate, and taking it back.
+/// The forms that confirm who of a class ate, and undo those charges.
 struct EatenForm {
     struct Fields: Inputs {
         let day = CanteenInputs.day
         let meal = CanteenInputs.meal
         let eaten = Input.identifier("eaten").many
-        /// Who could not pay, or whose charge was taken back, and is charged once more.
+        /// The children to charge again after a refused or undone charge.
         let again = Input.identifier("again").many
-        /// Who bought this meal at a till and had another portion with the class.
+        /// The children who bought this meal at a till and had another portion with the class.
         let second = Input.identifier("second").many
-        /// The kopecks on the button. If it is sent, another sum is shown first and not charged.
+        /// The sum on the button, in kopecks; if the actual sum differs, it is shown first and nothing is charged.
         let shownSum = Input.whole("kopecks", in: 0...1_000_000_000).optional
     }
 

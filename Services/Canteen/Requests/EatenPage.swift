@@ -5,21 +5,21 @@ import Kernel
 import Postgres
 import Web
 
-/// One meal of a class: the tutor says who ate, and sees what became of each charge (CA-07, D-02).
+/// The page on which the tutor marks who of a class ate a meal, and sees each charge's result (CA-07, D-02).
 struct EatenPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
         let name: String
         let price: String
-        /// Nothing is charged yet, here or at a till: he can be ticked.
+        /// Whether the child can be ticked as having eaten: nothing is charged yet, here or at a till.
         let isOpen: Bool
         let isTicked: Bool
-        /// He could not pay: he can be charged once more.
+        /// Whether the child's charge was refused and can be tried again.
         let isRefused: Bool
         /// What became of the charge.
         let state: Tag?
         let notes: [Tag]
-        /// What his tick adds to the sum on the button.
+        /// How much ticking this child adds to the sum on the button.
         let kopecks: Int64
         let offer: Offer?
     }
@@ -52,27 +52,27 @@ struct EatenPage: Page {
     let dayWords: String
     let meal: String
     let meals: LinkRow
-    /// Those for whom the kitchen has cooked.
+    /// The pupils for whom the meal was ordered or charged.
     let ordered: [Row]
     let hasOrdered: Bool
-    /// The rest of the class: somebody may have eaten all the same.
+    /// The rest of the class, who may have eaten without an order.
     let others: [Row]
     let hasOthers: Bool
-    /// «Оплачено 24, нет средств 1».
+    /// The charges counted by result: «Оплачено 24, нет средств 1».
     let summary: String?
     let hasRefused: Bool
     let hasOpen: Bool
-    /// The school's rule about what was cooked and not eaten.
+    /// Whether the school charges for meals that were cooked but not eaten.
     let isUneatenPaid: Bool
-    /// For how many the budget pays; nil for none.
+    /// A sentence counting the children whose meal the budget covers; nil if there are none.
     let covered: String?
     let alarm: String?
-    /// The figure of the class's request, and why fewer are expected.
+    /// A text with the number of portions ordered, and how many of those children are absent.
     let portions: String
-    /// What the button charges with the ticks as they are drawn; nil when nobody can be ticked.
+    /// The sum on the button for the ticks as rendered; nil when nobody can be ticked.
     let sum: String?
     let sumKopecks: Int64
-    /// The part of it that the school's rule charges whoever is ticked.
+    /// The part of the sum that the school's rule on uneaten meals charges regardless of the ticks.
     let fixedKopecks: Int64
     let undo: Undo?
 }
@@ -125,7 +125,7 @@ extension EatenPage {
         undo = Undo(own, of: schoolClass, today: read.today, visit)
     }
 
-    /// The ticks of a list that has come back; nil when it was the form for taking charges back.
+    /// Returns the ticks of a resubmitted list; nil if the submitted form was the one that undoes charges.
     private static func ticks(in reader: FormReader) -> MealTicks? {
         let inputs = EatenForm.inputs
         guard reader.has(inputs.shownSum) || reader.has(inputs.eaten) else { return nil }
@@ -167,7 +167,9 @@ private struct Reading: Sendable {
         unseen = try GateDays.unseen(among: places.pupils.map(\.id), school: record.schoolID, on: day, in: tx)
     }
 
-    /// Everybody who is expected and came to school. Once the class has been charged, the tutor ticks each latecomer herself.
+    /// Returns the initial ticks: every expected child who came to school.
+    ///
+    /// Once the class has been charged none is preset, and the tutor ticks each latecomer herself.
     func proposedTicks(_ places: [Place]) -> MealTicks {
         // A pupil who has just moved may bring a charge from his old class.
         guard !places.contains(where: { $0.bill?.classID == record.id }) else { return MealTicks() }

@@ -8,10 +8,10 @@ import Web
 struct EatersOfToday: Encodable, Sendable {
     struct Meal: Encodable, Sendable, Equatable {
         let title: String
-        /// The portions of the class's request, of all its pupils.
+        /// A text with the portions ordered and the number of pupils: «24 of 26».
         let eaters: String
         let absent: String?
-        /// For whom nothing is ordered, as long as they are few enough to be read.
+        /// The names of the pupils without an order; nil if there are none or too many to list.
         let others: String?
     }
 

@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// What a family can do about a meal of its child, until the kitchen cooks.
+/// The buttons with which a family orders or cancels its child's meal until ordering closes.
 struct OrderButton: Encodable, Sendable, Equatable {
     let action: String
     let day: String
     let meal: String
-    /// `yes` or `no`.
+    /// The value submitted: `yes` to order, `no` to cancel.
     let wanted: String
     /// The labels of the two buttons: for this day, and for every day from it on.
     let title: String
@@ -28,13 +28,13 @@ struct OrderButton: Encodable, Sendable, Equatable {
     }
 }
 
-/// What the family's last press did to a meal, said in the meal's row with the button that takes it back.
+/// The confirmation of a family's last order or cancellation, shown in the meal's row with an undo button.
 struct OrderDone: Encodable, Sendable, Equatable {
     struct Undo: Encodable, Sendable, Equatable {
         let action: String
         let day: String
         let meal: String
-        /// The family's words before the press: `yes`, `no`, or empty where it had none.
+        /// The family's previous choices, for the day and from the day on: `yes`, `no`, or empty for none.
         let wasOfDay: String
         let wasFromDay: String
     }
@@ -47,12 +47,12 @@ struct OrderDone: Encodable, Sendable, Equatable {
         }
     }
 
-    /// What the form tells the page to which it leads.
+    /// The query parameters with which the order form's redirect describes the change.
     struct Query: Inputs {
         let change = Input.choice("done", of: Change.allCases)
         let child = Input.identifier("of")
         let meal = CanteenInputs.meal
-        /// Set when the press has changed nothing, so that there is nothing to take back.
+        /// Set when the submission changed nothing, so that there is nothing to undo.
         let isRepeated = Input.tick("repeated", value: "1")
         let was = FamilyOrderForm.Before()
     }
@@ -61,7 +61,7 @@ struct OrderDone: Encodable, Sendable, Equatable {
     let words: String
     let undo: Undo?
 
-    /// Nil for a meal that was not pressed, or that somebody has changed since.
+    /// Nil unless the query describes a change of this child's meal that is still in effect.
     init?(_ place: Place, _ day: Day, _ button: OrderButton?, _ visit: Visit) {
         let query = Self.query
         guard button != nil, let change = visit.query(query.change), visit.query(query.child) == place.child.id,
@@ -90,7 +90,7 @@ struct OrderDone: Encodable, Sendable, Equatable {
     static func row(of child: UUID, _ meal: MealKind) -> String { "\(meal.rawValue)-\(child.text)" }
 }
 
-/// A parent or the pupil himself orders, cancels what the class has ordered, or takes the last press back.
+/// The forms with which a parent or the pupil orders or cancels a meal, or undoes the last such change.
 struct FamilyOrderForm {
     struct Fields: Inputs {
         let day = CanteenInputs.day
@@ -99,7 +99,7 @@ struct FamilyOrderForm {
         let isStanding = CanteenInputs.isStanding
     }
 
-    /// The family's words before a press; absent where it had none.
+    /// The family's choices before the change that is undone; absent where it had made none.
     struct Before: Inputs {
         let ofDay = FamilyOrderForm.word("was-of-day").optional
         let fromDay = FamilyOrderForm.word("was-from-day").optional
@@ -127,7 +127,7 @@ struct FamilyOrderForm {
         return try back(to: meal, on: day, .init(isWanted: isWanted, isStanding: isStanding), was: before == after ? nil : before, visit)
     }
 
-    /// Sent twice, it leaves the same words.
+    /// Restores the family's previous choices for a meal; sending the form twice has the same result.
     func undo(_ visit: Visit) async throws -> Answer {
         let (reader, inputs, was) = (try await visit.formReader(), Self.inputs, Before())
         guard let (day, meal, ofDay, fromDay) = try? reader.read(inputs.day, inputs.meal, was.ofDay, was.fromDay) else {
@@ -155,9 +155,9 @@ struct FamilyOrderForm {
         return result
     }
 
-    /// To the row that was pressed.
+    /// Redirects to the changed meal's row on the family's page.
     ///
-    /// - Parameter was: nil when the press has changed nothing.
+    /// - Parameter was: the previous choices; nil if nothing has changed.
     private func back(to meal: MealKind, on day: Day, _ change: OrderDone.Change, was: FamilyWords?, _ visit: Visit) throws -> Answer {
         let child = try visit.uuid("child")
         func word(_ isWanted: Bool?) -> String? { isWanted.map { $0 ? "yes" : "no" } }

@@ -3,11 +3,11 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a family has said on one day's page about one meal of its child. An order replaces these words, and undoing it puts them back.
+/// A family's choices for one meal of its child on one day; an order replaces them, and undoing restores them.
 struct FamilyWords: Sendable, Equatable {
-    /// Whether it is wanted on that day alone; nil where nothing is said.
+    /// Whether the meal is wanted on that day alone; nil if the family has not chosen.
     var ofDay: Bool?
-    /// Whether it is wanted on every day from that one on.
+    /// Whether the meal is wanted on every day from that day on; nil if the family has not chosen.
     var fromDay: Bool?
 
     static func of(_ child: ChildRecord, _ meal: MealKind, on day: Day, in tx: borrowing Transaction) throws -> FamilyWords {
@@ -17,7 +17,7 @@ struct FamilyWords: Sendable, Equatable {
         return FamilyWords(ofDay: words.first { !$0.0 }?.1, fromDay: words.first { $0.0 }?.1)
     }
 
-    /// Makes these the family's words. Where it has none, its earlier standing order or the class's request holds again.
+    /// Replaces the family's stored choices with these; where one is nil, an earlier standing or class order applies.
     ///
     /// - Throws: `OrderMeals.Refused`.
     func restore(_ child: ChildRecord, _ meal: MealKind, on day: Day, by: UUID, in tx: borrowing Transaction, at now: Date) throws {

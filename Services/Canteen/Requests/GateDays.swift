@@ -7,7 +7,7 @@ import Postgres
 
 /// Canteen's copy of Access's passages, reduced to who was at school on which day.
 enum GateDays {
-    /// Longer than a meal can be confirmed.
+    /// For how many days passages are stored: longer than a meal can be confirmed.
     private static let daysKept = 14
 
     static let hearing = Hearing(
@@ -17,7 +17,7 @@ enum GateDays {
             .batch(PassageChanged.self) { received, tx, _ in try follow(received, in: tx) },
         ])
 
-    /// A passage in either direction counts: whoever leaves has been inside.
+    /// Stores pupils' passages and deletes old ones. Either direction counts, since whoever leaves has been inside.
     static func remember(_ passages: [PassageRecorded], in transaction: borrowing Transaction) throws {
         let pupils = Set(try Directory.children(Array(Set(passages.compactMap(\.personID))), in: transaction).map(\.id))
         let known = passages.filter { $0.personID.map(pupils.contains) ?? false }
@@ -52,9 +52,10 @@ enum GateDays {
             """)
     }
 
-    /// Who of a class did not pass a gate on a day.
+    /// Returns those of these pupils who passed no gate on a day.
     ///
-    /// Nobody, where the gates cannot tell: they reported no pupil of the school that day, or have not seen this class on any day kept.
+    /// Empty if the gates cannot tell: they reported no pupil of the school that day, or none of these on any stored
+    /// day.
     static func unseen(among pupils: [UUID], school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
         let canTell = try transaction.first(
             """

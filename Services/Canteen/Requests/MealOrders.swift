@@ -6,7 +6,7 @@ import Postgres
 enum OrderSide: String, Sendable, CaseIterable {
     /// The class's request, by its teacher (CA-06).
     case schoolClass = "class"
-    /// His parents, or he himself. Their order overrides the class's: it is their money.
+    /// The parents or the pupil. Their order overrides the class's, since it is their money.
     case family
 }
 
@@ -28,7 +28,7 @@ struct MealOrders: Sendable, Equatable {
 
     private let said: [Key: MealOrder]
 
-    /// What was ordered at another school does not count.
+    /// Returns a child's order for a meal at a school; orders made at another school do not count.
     subscript(child: UUID, meal: MealKind, at school: UUID) -> MealOrder {
         said[Key(child: child, school: school, meal: meal)] ?? MealOrder()
     }

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What is recorded about the meals of some children on a day. It takes five statements, however many children and schools they are.
+/// The orders, absences, diets and charges of some children on a day, read in five queries for any number of them.
 struct MealRecords: Sendable {
     private struct Charged: Sendable {
         let child: UUID
@@ -15,7 +15,7 @@ struct MealRecords: Sendable {
     let orders: MealOrders
     let absences: [UUID: Absence]
     let diets: [UUID: [Diet]]
-    /// Refunded ones too.
+    /// The meals that each child was charged for, including refunded ones.
     let servings: [UUID: [Serving]]
     private let charged: [UUID: [Charged]]
 

@@ -2,15 +2,15 @@ import Directory
 import Foundation
 import Kernel
 
-/// What a tutor has ticked on the list of who ate, and whom that charges. The sum on the button and the charges both follow from it.
+/// The tutor's ticks on the list of who ate, from which both the sum on the button and the charges are computed.
 struct MealTicks: Sendable {
     /// The one checkbox that can charge a child; its raw value is the form's field.
     enum Box: String, Sendable {
         /// Nothing has been charged yet.
         case eaten
-        /// He could not pay, or his charge was taken back.
+        /// The child's charge was refused or undone.
         case again
-        /// A till has sold him this meal.
+        /// A till has already sold the child this meal.
         case second
     }
 
@@ -18,7 +18,7 @@ struct MealTicks: Sendable {
     var again: Set<UUID> = []
     var second: Set<UUID> = []
 
-    /// Whether the child is ticked in the box that his place has now. A tick in another box comes from an outdated page.
+    /// Whether the child is ticked in the box that applies now; a tick in another box comes from an outdated page.
     func isTicked(_ place: Place) -> Bool {
         switch place.box {
         case .eaten: eaten.contains(place.child.id)
@@ -28,14 +28,14 @@ struct MealTicks: Sendable {
         }
     }
 
-    /// The places that are charged. What costs nothing is nobody's debt.
+    /// Returns the places to charge: the ticked ones and those charged by the school's rule, except at a price of zero.
     func charged(among places: [Place], _ rules: OrderRules) -> [Place] {
         places.filter { $0.price > .zero && (isTicked($0) || $0.isChargedUnticked(rules)) }
     }
 }
 
 extension Place {
-    /// Nil once the class's charge is paid or on its way.
+    /// The checkbox that can charge the child; nil once the class's charge is paid or pending.
     var box: MealTicks.Box? {
         switch bill?.state {
         case .pending, .completed: nil
@@ -44,9 +44,9 @@ extension Place {
         }
     }
 
-    /// What a charge takes now: a refused one is repeated at its first price.
+    /// The amount to charge now: the meal's price, or the original price when a refused charge is retried.
     var price: Money { bill.flatMap { $0.state == .refused ? $0.amount : nil } ?? served.meal.price }
 
-    /// Whether the school's rule makes him pay for what was cooked, eaten or not. It spares a meal that a category covers.
+    /// Whether the school's rule charges this ordered meal even if uneaten; never for a meal that a category covers.
     func isChargedUnticked(_ rules: OrderRules) -> Bool { rules.isUneatenPaid && isOrdered && box == .eaten && !isCovered }
 }

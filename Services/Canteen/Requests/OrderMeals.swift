@@ -12,13 +12,13 @@ struct OrderMeals {
     }
 
     enum Refused: Error, Equatable {
-        /// The kitchen cooks already.
+        /// The day's ordering deadline has passed.
         case closed
     }
 
     let school: UUID
     let day: Day
-    /// For every day from this one on.
+    /// Whether the order applies to every day from `day` on.
     let isStanding: Bool
     let side: OrderSide
     let choices: Set<Choice>

@@ -3,10 +3,10 @@ import Kernel
 import Web
 
 extension Places {
-    /// The portions of a meal that the kitchen cooks: the one figure of every page that counts who eats.
+    /// Returns how many portions of a meal are ordered; every page that counts eaters uses this figure.
     func portions(of meal: MealKind) -> Int { of(meal).count(where: \.isOrdered) }
 
-    /// Why fewer will eat than the kitchen cooks for; nil when all are expected.
+    /// Returns a note counting the ordered children whose absence was reported too late; nil if there are none.
     func absentWords(of meal: MealKind, _ visit: Visit) -> String? {
         let absent = of(meal).count { $0.isOrdered && !$0.isExpected }
         return absent == 0 ? nil : visit.tr("absent among them: %@, reported when the kitchen cooked already", absent)
@@ -14,7 +14,7 @@ extension Places {
 }
 
 extension Place {
-    /// Who paid for it, or will; nil where the budget has no part in it.
+    /// Returns a sentence on how the budget and the family share the price; nil if the budget pays nothing.
     func shares(_ visit: Visit) -> String? {
         guard let bill, bill.isPaid else {
             return awaitsBudget && !isReturned ? visit.tr("A free meal: the budget pays for it up to the day's rate.") : nil
@@ -25,7 +25,7 @@ extension Place {
             visit.format.money(bill.amount - bill.fromBudget))
     }
 
-    /// What the family reads about a meal of its child: whether it is ordered, and what a note of absence did to it (BY-06).
+    /// Returns the meal's status for the family: ordered, charged, or affected by an absence note (BY-06).
     func state(_ day: Day, _ rules: OrderRules?, hidesAbsence: Bool = false, _ visit: Visit) -> String? {
         if isReturned {
             if atTill != nil { return visit.tr("Bought at the till.") }

@@ -4,9 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A child's place at one meal of a day: what he would eat, whether it is ordered, and what became of it.
+/// One child's meal on one day: what is served, whether it is ordered, and how it was charged.
 struct Place: Sendable {
-    /// What was charged for it, or tried to be.
+    /// A charge for the meal made through the class, successful or not.
     struct Bill: Sendable, Equatable {
         let sale: UUID
         /// The class that charged it.
@@ -14,11 +14,11 @@ struct Place: Sendable {
         let state: Sale.State
         let reason: DeclineReason?
         let amount: Money
-        /// Also while the money is still on its way back.
+        /// Whether the charge was undone, even if the money has not returned yet.
         let isTakenBack: Bool
-        /// In full.
+        /// Whether the charge was refunded in full.
         let isRefunded: Bool
-        /// The day on which Ledger posted it.
+        /// The day on which Ledger posted the charge.
         let chargedOn: Day?
         var fromBudget = Money.zero
 
@@ -26,24 +26,24 @@ struct Place: Sendable {
     }
 
     let child: ChildRecord
-    /// His class on that day; nil in a list that was not made from classes.
+    /// The child's class on that day; nil in a list that was not made from classes.
     let schoolClass: ClassRecord?
     let served: MenuOfDay.Served
     let order: MealOrder
     let absence: Absence?
     let diets: [Diet]
-    /// The class's charges for it, oldest first; all but the last were taken back.
+    /// The class's charges for this meal, oldest first; all but the last were undone.
     let bills: [Bill]
-    /// The same meal, sold to him at a till.
+    /// A till's sale of the same meal to the child, unless it was refunded in full.
     let atTill: Serving?
     /// Whether a till's sale of this meal was refunded in full.
     let isRefundedAtTill: Bool
-    /// Whether a category of his pays for this meal, in part or in full.
+    /// Whether one of the child's categories pays for this meal, in part or in full.
     let isCovered: Bool
 
     var meal: MealKind { served.meal.kind }
     var bill: Bill? { bills.last }
-    /// He could not pay with the class, and has not paid at a till either.
+    /// Whether the class's charge was refused and the child has not paid at a till either.
     var isUnpaid: Bool { bill?.state == .refused && atTill == nil }
     /// Whether the class's last charge was taken back or refunded in full; without one, whether a till's sale was refunded.
     var isReturned: Bool {
@@ -52,7 +52,7 @@ struct Place: Sendable {
     }
     /// Whether the budget is still to pay. A meal from a till stays as it was paid, also when the category came later.
     var awaitsBudget: Bool { isCovered && atTill == nil && bill?.isPaid != true }
-    /// The kitchen cooks for him; also for one whose absence it heard of too late.
+    /// Whether a portion is cooked for the child: it is ordered, and no absence was reported in time.
     var isOrdered: Bool { order.isWanted && absence?.isInTime != true }
     /// The meal is ordered and the child is not known to be away for the day.
     var isExpected: Bool { isOrdered && absence?.isInTime == nil }
@@ -65,7 +65,7 @@ struct Places: Sendable {
     let all: [Place]
     /// Children for whom the menu has nothing.
     let unserved: [ChildRecord]
-    /// A child whose class has a day off has no places, except those that were charged before the calendar changed.
+    /// The school's meal calendar; a child whose class has a day off has only the places that were already charged.
     let calendar: MealCalendar
     /// Whether it is a day off for all of these children.
     let isDayOff: Bool
@@ -73,19 +73,19 @@ struct Places: Sendable {
     /// The kinds of meal that somebody could eat, in the order of the day.
     var meals: [MealKind] { MealKind.allCases.filter { kind in all.contains { $0.meal == kind } } }
 
-    /// The classes that have somebody to order for: a change of year opens classes, and leaves some empty.
+    /// The classes that have pupils on this day; a change of year opens classes and leaves some empty.
     var attendedClasses: Set<UUID> { Set(all.compactMap { $0.schoolClass?.id }).union(unserved.compactMap(\.classID)) }
 
     func of(_ meal: MealKind) -> [Place] { all.filter { $0.meal == meal } }
 
-    /// The places of whoever was in a class on that day.
+    /// Reads the places of the pupils who were in a class on a day.
     init(of schoolClass: ClassRecord, on day: Day, in transaction: borrowing Transaction) throws {
         try self.init(ofClasses: [schoolClass], school: schoolClass.schoolID, on: day, in: transaction)
     }
 
-    /// The same for several classes of a school, by class and surname.
+    /// Reads the places of several classes of a school on a day, ordered by class and surname.
     ///
-    /// - Parameter others: pupils who follow them in the list, unless they were in one of the classes.
+    /// - Parameter others: pupils to append to the list, unless they were in one of the classes.
     init(ofClasses classes: [ClassRecord], and others: [ChildRecord] = [], school: UUID, on day: Day, in tx: borrowing Transaction) throws {
         let records = Dictionary(classes.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         var classOf: [UUID: ClassRecord] = [:]
@@ -102,7 +102,7 @@ struct Places: Sendable {
         try self.init(of: children, classes: classOf, school: school, on: day, in: tx)
     }
 
-    /// - Parameter classes: each child's class on that day; today's counts for whoever is missing there.
+    /// - Parameter classes: each child's class on that day; a child missing from it counts in today's class.
     init(of children: [ChildRecord], classes: [UUID: ClassRecord] = [:], school: UUID, on day: Day, in tx: borrowing Transaction) throws {
         try self.init(
             of: children, classes: classes, school: school, on: day, served: MenuOfDay.served(school: school, day: day, in: tx),
@@ -110,7 +110,7 @@ struct Places: Sendable {
             records: MealRecords(of: children.map(\.id), at: [school], on: day, in: tx))
     }
 
-    /// The same from what has been read.
+    /// Builds the places from data already read, without queries.
     init(
         of children: [ChildRecord], classes: [UUID: ClassRecord] = [:], school: UUID, on day: Day, served: [MenuOfDay.Served],
         eaters: [UUID: Eater], calendar: MealCalendar, records: MealRecords

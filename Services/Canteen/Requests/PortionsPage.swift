@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// How much the kitchen has to cook on a day: by ration, dish and class. It grows while classes order.
+/// The kitchen's page of portions to cook on a day, by ration, dish and class; it updates live as classes order.
 struct PortionsPage: Page {
     static let template = "requests/portions"
     let title: String
@@ -16,15 +16,15 @@ struct PortionsPage: Page {
     let dayBefore: Field
     let uneaten: Field
     let saved: String?
-    /// Whether the rules of ordering have just been saved or refused: then they are not folded.
+    /// Whether the form of ordering rules is expanded, as it is just after saving or a validation error.
     let areRulesOpen: Bool
     /// How many complaints wait for an answer.
     let complaints: String?
-    /// Where the change of year is looked through; nil once that is done.
+    /// The address of the review of the change of year; nil unless a review is pending.
     let newYear: String?
 }
 
-/// The part of the page that follows what classes order.
+/// The part of the portions page that is re-rendered whenever orders change.
 struct Portions: Encodable, Sendable, Equatable {
     struct Dish: Encodable, Sendable, Equatable {
         let name: String
@@ -32,7 +32,7 @@ struct Portions: Encodable, Sendable, Equatable {
     }
 
     struct Meal: Encodable, Sendable, Equatable {
-        /// Names its fold, which stays open while the figures change.
+        /// The HTML id of the meal's collapsible block, which stays open across live updates.
         let id: String
         let title: String
         let ration: String
@@ -51,7 +51,7 @@ struct Portions: Encodable, Sendable, Equatable {
     struct Special: Encodable, Sendable, Equatable {
         let name: String
         let what: String
-        /// The dishes of his meals that have it in them, as far as their names tell.
+        /// A text naming the child's dishes that match an allergy or were never checked.
         let dishes: String?
     }
 
@@ -129,7 +129,7 @@ extension Portions {
             : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
     }
 
-    /// The same diet once, the most frequent first.
+    /// Returns the children's diets with their counts («2 × диета: стол 5»), the most frequent first.
     private static func otherwise(_ eaters: [Place], _ visit: Visit) -> [String] {
         let words = eaters.filter { !$0.diets.isEmpty }.map { place in
             place.diets.map { $0.kind == .allergy ? visit.tr("allergy: %@", $0.what) : visit.tr("diet: %@", $0.what) }.joined(
@@ -154,7 +154,7 @@ extension Portions {
         return sentences.isEmpty ? nil : sentences.joined(separator: ". ")
     }
 
-    /// «212 × 250 г = 53 кг»; kitchens also write «90/30».
+    /// Returns a dish's total weight as «212 × 250 г = 53 кг»; the parts of a yield like «90/30» are added up.
     private static func amount(_ grams: String, _ count: Int, _ visit: Visit) -> String {
         let parts = grams.split(separator: "/").map { DraftDish.amount($0.trimmingCharacters(in: .whitespaces)) }
         guard !parts.isEmpty, !parts.contains(nil) else { return "× \(count)" }
@@ -191,7 +191,7 @@ extension PortionsPage {
         newYear = unchecked.map { Routes.address("/canteen/schools/{school}/year-change", $0) }
     }
 
-    /// The part that changes, whenever a class orders.
+    /// Streams the re-rendered portions to the open page whenever the school's orders change.
     static func live(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> AsyncStream<ServerEvent> {
         let school = try await database.read { try Directory.schools(of: visit.viewer, .editMenu, in: $0).first }
         guard let school, let day = visit.query(CanteenInputs.day) else { throw Problem.notFound }

@@ -4,15 +4,15 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A tutor takes back charges of a class's meal on the day on which they were made. Later it takes a refund (AC-12).
+/// Undoes a class's meal charges for the tutor, on the day they were made; later only a refund can (AC-12).
 struct UndoMeal {
-    /// Families read it, and the books are Russian.
+    /// The reason stored with the sale; in Russian, since families read it and the accounts are kept in Russian.
     static let reason = "отмечено по ошибке"
 
     let schoolClass: UUID
     let day: Day
     let meal: MealKind
-    /// Sales rather than children, so that a form sent again never takes back a later charge.
+    /// The sales to undo; naming sales rather than children keeps a resent form from undoing a later charge.
     let sales: Set<UUID>
 
     /// - Returns: how many of the sales are taken back, by this call or an earlier one.

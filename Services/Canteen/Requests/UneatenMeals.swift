@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who was left unticked when a meal of a day was confirmed.
+/// The children who were left unticked when each meal of a day was confirmed.
 struct UneatenMeals: Sendable {
     private let meals: [UUID: [String]]
 

@@ -5,11 +5,12 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A parent's note takes the child off the requests of the days that the kitchen has not begun to cook for, and the family reads what was
-/// saved by it and what was too late (BY-06).
+/// Handles an absence note: cancels the child's meals on days still open for ordering (BY-06).
 ///
-/// Which of both a day is follows from when the parent said it, not from when it was heard here, and is decided once. A part of a day
-/// changes nothing: the child may well eat, and his teacher reads of it.
+/// It publishes for the family which meals were cancelled and for which the note came too late.
+///
+/// Whether a note was in time for a day is decided once, by when the parent sent it, not by when it arrived here. An
+/// absence for part of a day cancels nothing: the child may still eat, and the teacher sees the note.
 enum WhenChildIsAway {
     /// A note is cut off this many days after its first day.
     static let maximumDays = 60
@@ -57,7 +58,7 @@ enum WhenChildIsAway {
         CanteenNews.ordersChanged.note([note.schoolID])
     }
 
-    /// - Returns: false for a version of the note that is known already.
+    /// Stores a note; returns false if this version or a later one is already stored.
     private static func remember(
         _ note: AbsenceNoteChanged, _ version: Int64, in transaction: borrowing Transaction
     ) throws -> Bool {
@@ -74,7 +75,7 @@ enum WhenChildIsAway {
             """) == 1
     }
 
-    /// The whole days on which a child is away, by all that his parents have written, each with a note that says so.
+    /// Returns the whole days on which a child is absent by any note, each with the id of the earliest such note.
     private static func days(of child: UUID, in transaction: borrowing Transaction) throws -> [Day: UUID] {
         let notes = try transaction.rows(
             "select id, from_on, until_on from absence_note where person_id = \(child) and is_whole and not ended order by told_at, id",
@@ -84,9 +85,9 @@ enum WhenChildIsAway {
             uniquingKeysWith: { first, _ in first })
     }
 
-    /// What a note has saved and what came too late, of the days whose menu is known.
+    /// Builds the event listing the meals that a note cancelled and those it was too late for, on days with a menu.
     ///
-    /// - Parameter note: names the child and his school.
+    /// - Parameter note: used only for the child and the school.
     private static func told(
         _ id: UUID, _ version: Int64, at: Date, about note: AbsenceNoteChanged, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> MealsCancelled {

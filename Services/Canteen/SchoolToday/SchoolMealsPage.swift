@@ -10,7 +10,7 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
         let title: String
         /// The portions that the kitchen cooks.
         let ordered: Int
-        /// Those who were charged for the meal, with their class or at a till.
+        /// How many children were charged for the meal, with their class or at a till.
         let eaten: Int
     }
 
@@ -22,11 +22,11 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
     let address: String
     let isDayOff: Bool
     let meals: [Count]
-    /// The lunch, or the first meal of a day without one; nil without a menu.
+    /// The counts for lunch, or for the first meal of a day without lunch; nil without a menu.
     let chief: Count?
-    /// The words beside its number.
+    /// The label beside the number of `chief`, such as «lunches are ordered».
     let unit: String
-    /// The other meals, and the classes that have ordered nothing.
+    /// Sentences on the other meals and on the classes that have ordered nothing.
     let note: String
     let classes: [ClassRow]
 
@@ -93,7 +93,7 @@ struct SchoolMealsPage: Page {
     }
 }
 
-/// The same in one line: a fragment of the head's first page.
+/// Today's portions in one line: a fragment of the head's first page.
 struct SchoolMealsLine: Page {
     static let template = "school/line"
     let title: String

@@ -3,15 +3,15 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a change of year does to chosen rations.
+/// Updates the rations chosen for classes and children when the school year changes.
 ///
-/// A class's ration for children whom the school names, such as «ОВЗ», is the children's and goes with them. Any other ration, and the
-/// shift, is the grade's and stays. No ration goes with anybody beyond the grades that its name says.
+/// A class's ration for a special group, such as «ОВЗ», moves with the pupils to their new class. Any other ration, and
+/// the shift, stays with the class. No ration follows pupils beyond the grades in its name.
 struct CarryRations {
     let change: YearChangeChanged
-    /// By class.
+    /// Each class's grade, by class id.
     let grades: [UUID: Int]
-    /// What was chosen later is meant for the new classes.
+    /// The moment of the change; rations chosen later are meant for the new classes and are left alone.
     let chosenBefore: Date
 
     /// The classes' rations after the change, from those before it.
@@ -33,7 +33,7 @@ struct CarryRations {
         return after
     }
 
-    /// Whether its name says the former grade and not the new one.
+    /// Whether a ration's name includes the former grade but not the new one.
     static func isOutgrown(_ ration: String, from: Int?, to: Int?) -> Bool {
         guard let named = RationName.of(ration).grades, let from, let to else { return false }
         return named.contains(from) && !named.contains(to)
@@ -90,7 +90,7 @@ struct CarryRations {
             """)
     }
 
-    /// What somebody has chosen since stays.
+    /// Restores the rations from before an undone change of year, except those that somebody has chosen since.
     static func takeBack(_ change: UUID, at school: UUID, in tx: borrowing Transaction) throws {
         let untouched = try tx.rows(
             """

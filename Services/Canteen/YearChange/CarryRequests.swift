@@ -3,14 +3,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a change of year does to standing requests.
+/// Updates classes' standing meal orders when the school year changes.
 ///
-/// They are stored by child and go with him. But a class's request for a meal that is free by grade is the grade's. It ends for whoever
-/// has outgrown the free meal, or his family would pay for what it never ordered. It begins for whoever comes to a free meal that most
-/// of his class's former pupils had. A family's own order is never touched.
+/// Orders are stored by child and follow the child, except a class's order for a meal that is free by grade. That order
+/// ends for a child who outgrows the free meal, or the family would pay for what it never ordered. It begins for a
+/// child who gains a free meal that most of the class's former pupils had. A family's own order is never changed.
 struct CarryRequests {
     let change: YearChangeChanged
-    /// By class.
+    /// Each class's grade, by class id.
     let grades: [UUID: Int]
     /// The first day in the new classes.
     let day: Day
@@ -20,9 +20,9 @@ struct CarryRequests {
         let meal: MealKind
     }
 
-    /// Running it again adds only what new steps ask for.
+    /// Ends and begins the standing orders; running it again adds only what new pupil moves require.
     ///
-    /// - Parameter first: from which day on; days that are over keep their requests.
+    /// - Parameter first: the first day affected; past days keep their orders.
     func run(from first: Day, in tx: borrowing Transaction, at now: Date) throws {
         let (school, children) = (change.schoolID, change.pupils.map(\.personID))
         let byGrade = try MealCategory.all(of: school, in: tx).filter { $0.kind == .grade }
@@ -81,7 +81,7 @@ struct CarryRequests {
             """)
     }
 
-    /// A teacher who has ordered since has replaced the change's word by her own.
+    /// Deletes the standing orders that an undone change of year made; those that a teacher has replaced since stay.
     static func takeBack(_ change: UUID, at school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from meal_wish where school_id = \(school) and is_standing and said_by = \(change)")
     }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the kitchen should look at after the change of year, class by class.
+/// The page that lists, class by class, what the kitchen should review after the change of year.
 struct NewYearPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -13,13 +13,13 @@ struct NewYearPage: Page {
         let request: String
     }
 
-    /// In days, from 1 July to the first week of September.
+    /// How many days ahead the first school day is looked for: from 1 July to the first week of September.
     private static let summer = 70
 
     static let template = "year/review"
     let title: String
     let section = "portions"
-    /// Nil while no change is applied.
+    /// A sentence on since when pupils are in their new classes; nil while no change is applied.
     let since: String?
     let classes: [Row]
     let isChecked: Bool
@@ -45,7 +45,7 @@ struct NewYearPage: Page {
     }
 }
 
-/// The same in one line: a fragment of the page of the change of year.
+/// The kitchen's review in one line: a fragment of the page of the change of year.
 struct NewYearLine: Page {
     static let template = "year/line"
     let title: String

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Follows a school's change of year and its undoing, and answers (MV-12).
+/// Applies or undoes a school's change of year in Canteen, and publishes that it has done so (MV-12).
 ///
 /// Free meals go by each day's class (`entitled`), and bans, diets and orders are stored by child: they need nothing here.
 enum WhenYearChanges {

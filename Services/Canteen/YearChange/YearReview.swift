@@ -9,12 +9,12 @@ struct YearReview: Sendable {
     struct OfClass: Sendable {
         let record: ClassRecord
         var ration: ServedRation?
-        /// Whether the change has replaced its ration, and which it had.
+        /// Whether the change replaced the class's ration; `formerRation` is the one it had.
         var isCarried = false
         var formerRation: String?
         var requestsEnded = 0
         var requestsBegun = 0
-        /// Children whose families still order a meal that was free.
+        /// How many children's families still order a meal that is no longer free.
         var familyOrders = 0
         var ownRationsEnded = 0
 
@@ -22,10 +22,10 @@ struct YearReview: Sendable {
     }
 
     let changed: ChangedYear
-    /// Those that the kitchen should look at.
+    /// The classes that the kitchen should review.
     let classes: [OfClass]
 
-    /// Nil while no change is applied.
+    /// Returns the review of a school's latest applied change of year; nil if there is none.
     static func of(_ school: UUID, in tx: borrowing Transaction) throws -> YearReview? {
         guard let changed = try ChangedYear.of(school, in: tx) else { return nil }
         let records = try Directory.classes(ofSchool: school, in: tx)
