@@ -16,11 +16,11 @@ struct BookEntry: Sendable {
     let address: String?
     let isProvisional: Bool
     let isPresent: Bool
-    /// Whether an order of this school can take him back.
+    /// Whether an order of this school can re-admit the pupil.
     let mayReturn: Bool
-    /// The present one, or his last at this school.
+    /// The pupil's present class, or the last one at this school.
     let className: ClassName?
-    /// Nil where he came before the records began.
+    /// The day of admission; nil if the pupil came before the records began.
     let cameOn: Day?
     let cameBy: SignedPaper?
     let cameFrom: String?
@@ -29,7 +29,9 @@ struct BookEntry: Sendable {
     let reason: LeavingReason?
     let wentTo: String?
 
-    /// By letter and number. The condition speaks of `b`, and of the pupil as `p`.
+    /// Returns the school's entries, sorted by letter and number.
+    ///
+    /// `condition` may refer to the entry as `b` and to the pupil as `p`.
     static func all(of school: UUID, where condition: SQL = "true", in tx: borrowing Transaction) throws -> [BookEntry] {
         try tx.records(
             """
@@ -93,7 +95,7 @@ struct BookEntry: Sendable {
         ]
     }
 
-    /// The whole book of the address's school.
+    /// Returns the whole book of the school in the request's path, as a printable document.
     static func paper(_ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let school = try SchoolOfOrders(visit, in: tx)
         let narrow: Set = [0, 2, 3, 5, 6, 8]

@@ -6,10 +6,10 @@ import Messaging
 import Postgres
 import Tables
 
-/// The numbers and addresses of a paper book, brought as a list (MV-2).
+/// Imports the file numbers and addresses of a school's paper alphabetical book (MV-2).
 ///
-/// A number that was given here before the school brought its own makes way; no other is changed by a list. The number of somebody who is
-/// not known here is only kept from being given again: his name is not stored.
+/// A provisional number, assigned before the import, yields to an imported one; no other number is changed. The number
+/// of a person unknown here is only reserved against reuse: the name is not stored.
 struct BookList {
     static let longestAddress = 300
 
@@ -60,7 +60,7 @@ struct BookList {
     private struct Read {
         let line: Int
         let name: String
-        /// Nil for somebody who is not known here.
+        /// The matching entry of the book; nil for a person who is not known here.
         let entry: BookEntry?
         let file: FileNumber?
         let address: String?
@@ -144,7 +144,7 @@ struct BookList {
         return ListOutcome(counts, isNews: !rows.isEmpty, bad: bad.sorted { $0.line < $1.line }, remarks: remarks, stored: stored)
     }
 
-    /// The rows that fit each other and the book.
+    /// Returns the rows that conflict neither with each other nor with the book, and adds the others to `bad`.
     private static func read(_ table: Table, _ entries: [BookEntry], refusing bad: inout [ListOutcome.BadRow]) -> [Read] {
         let byName = Dictionary(grouping: entries) { $0.name.listed.foldedWords }
         let holders = Dictionary(entries.map { ($0.file, $0) }) { $1 }

@@ -30,7 +30,7 @@ struct BookPage: Page {
     let count: String
     let entries: [Entry]
     let files: [ProfileSafety.Link]
-    /// Whether the school has not brought a number of its paper book yet.
+    /// Whether all numbers are provisional: the school has imported none from its paper book yet.
     let isProvisional: Bool
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
@@ -78,7 +78,7 @@ struct BookPage: Page {
         ]
     }
 
-    /// A number with or without its letter, or words of a name.
+    /// Returns the SQL condition that searches by a file number, with or without its letter, or by words of a name.
     private static func condition(_ text: String) -> SQL {
         if let file = FileNumber(text, surname: "я") {
             let letters = text.filter(\.isLetter).uppercased()
@@ -89,7 +89,7 @@ struct BookPage: Page {
     }
 }
 
-/// One pupil in the book, with all his movements at this school and the ways to the next.
+/// The page of one pupil's entry in the book, with all movements at this school and links to new orders.
 struct BookEntryPage: Page {
     static let template = "orders/entry"
 
@@ -141,7 +141,7 @@ struct BookEntryPage: Page {
 }
 
 extension BookEntry {
-    /// Nil for somebody who learns at the school.
+    /// Returns the text that says since when the pupil is away; nil if the pupil still attends the school.
     fileprivate func absence(_ visit: Visit) -> String? {
         guard !isPresent else { return nil }
         return leftOn.map { visit.tr("away as of %@", visit.fullDate($0)) } ?? visit.tr("admission cancelled")

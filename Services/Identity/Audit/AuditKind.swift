@@ -1,4 +1,4 @@
-/// A part of the log that can be read by itself.
+/// A filter of the audit log: a group of actions that can be listed on its own.
 enum AuditKind: String, Sendable {
     case files
     case bankDetails = "bank-details"

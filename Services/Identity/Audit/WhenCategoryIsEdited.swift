@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A child was given a category of free meals, or lost it: one line in the school's log.
+/// Writes a line to the school's audit log when a child's category of free meals is given, corrected or removed.
 ///
-/// The line names neither the category nor the document. They tell of poverty or illness, and the log is never erased.
+/// The line names neither the category nor the document: they reveal poverty or illness, and the log is never erased.
 enum WhenCategoryIsEdited {
     static let hearing = Hearing(
         queue: "identity.categories",

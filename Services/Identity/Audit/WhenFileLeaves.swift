@@ -3,7 +3,7 @@ import Foundation
 import Messaging
 import Postgres
 
-/// Somebody has taken an export or a paper with names from a service: one line in that school's log (EX-3).
+/// Writes a line to the school's audit log when a user downloads an export or a document with names (EX-3).
 enum WhenFileLeaves {
     static let hearing = Hearing(
         queue: "identity.exports", exchange: .commands,

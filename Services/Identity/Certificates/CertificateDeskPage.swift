@@ -5,15 +5,15 @@ import Kernel
 import Postgres
 import Web
 
-/// The first page of a register's keeper: what waits for him, a search, and how far each school has come (CE-2, CE-3).
+/// The register keeper's start page: pending cases, a search, and each school's certificate counts (CE-2, CE-3).
 struct CertificateDeskPage: Page {
     static let template = "certificates/desk"
     static let search = Input.line("q", .tr("Name or number of the certificate"), maximumLength: 100).optional
     /// How many decisions were just sent for a whole school.
     static let sent = Input.whole("sent", in: 0...1_000_000).optional
-    /// How many children a list shows. Those who are dealt with make room for the next, and the search finds all.
+    /// How many children one list on the page shows; the search finds the rest.
     static let listLength = 15
-    /// How long a decision that Ledger refused stands on the desk.
+    /// How long the page shows a decision that Ledger refused.
     private static let refusalsShown: TimeInterval = 30 * 86_400
 
     struct Child: Encodable, Sendable {
@@ -23,7 +23,7 @@ struct CertificateDeskPage: Page {
         /// Birth date and school.
         let who: String
         let number: String?
-        /// Why he stands in this list.
+        /// The reasons why the child is in this list.
         let lines: [String]
         let tag: Tag
     }
@@ -32,7 +32,7 @@ struct CertificateDeskPage: Page {
         let key: String
         let heading: String
         let children: [Child]
-        /// Said when the list is not shown whole, or when a search has found nobody.
+        /// The note shown when the list is cut short, or when a search has found nobody.
         let note: String?
     }
 
@@ -42,7 +42,7 @@ struct CertificateDeskPage: Page {
         let issue: Confirmation?
     }
 
-    /// What only a register has.
+    /// The search, import and export controls; absent for a school whose municipality keeps the register.
     struct Tools: Encodable, Sendable {
         let address: String
         let search: Field
@@ -59,7 +59,7 @@ struct CertificateDeskPage: Page {
     private(set) var lists: [List] = []
     private(set) var nothing: StateBlock?
     private(set) var schools: [School] = []
-    /// The schools of a large municipality are folded.
+    /// Whether the list of schools is expanded; it is collapsed for a large municipality.
     private(set) var areSchoolsOpen = true
 
     static func read(for visit: Visit, _ database: Database) async throws -> CertificateDeskPage {
@@ -144,7 +144,7 @@ struct CertificateDeskPage: Page {
         areSchoolsOpen = schools.count <= 5 || visit.query(Self.sent) != nil
     }
 
-    /// Of the pupils of one school.
+    /// The counts of certificates and pending cases among the pupils of one school.
     fileprivate struct Counts: Record {
         let school: UUID
         let pupils: Int
@@ -200,7 +200,7 @@ struct CertificateRegistersPage: Page {
     let section = "certificate-desk"
     let registers: [Register]
 
-    /// Whoever keeps one register is led on to it.
+    /// Returns the page of the user's registers, or a redirect if the user keeps only one.
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let registers = try await database.read { try Directory.schools(of: visit.viewer, .keepCertificates, in: $0) }
             .map { Register(name: $0.name, address: Routes.address("/identity/schools/{school}/certificates", $0.id)) }

@@ -4,7 +4,9 @@ import Lists
 import Service
 import Web
 
-/// The addresses of a register's keeper. `{school}` is the register, and each handler checks that `{child}` and `{member}` belong to it.
+/// The routes of a register keeper.
+///
+/// `{school}` is the register, and each handler checks that `{child}` and `{member}` belong to it.
 struct CertificateDeskRoutes {
     let parts: Parts
 

@@ -5,32 +5,32 @@ import Kernel
 import Postgres
 import Web
 
-/// The children whose certificates one keeper keeps: the pupils of a municipality's schools, or of a school that lies in none.
+/// A register of certificates, which covers a municipality's schools or one school outside any municipality.
 struct CertificateRegister: Sendable {
     let id: UUID
     let name: String
     let zone: SchoolZone
     let schools: [SchoolRecord]
 
-    /// Nil for a school that lies in a municipality: it is no register.
+    /// Reads the register with this ID; nil for a school in a municipality, which has no register of its own.
     static func read(_ id: UUID, in tx: borrowing Transaction) throws -> CertificateRegister? {
         guard let record = try Directory.school(id, in: tx), record.municipalityID == nil else { return nil }
         let schools = record.isMunicipality ? try Directory.schools(ofMunicipality: id, in: tx) : [record]
         return CertificateRegister(id: id, name: record.name, zone: record.zone, schools: schools)
     }
 
-    /// The register that a route was allowed for.
+    /// Returns the register in the request's path, or throws `Problem.notFound`.
     static func of(_ visit: Visit, in tx: borrowing Transaction) throws -> CertificateRegister {
         guard let register = try read(visit.uuid("school"), in: tx) else { throw Problem.notFound }
         return register
     }
 
-    /// Nil for everybody who is not of this register.
+    /// Returns the child with this ID, or nil if the child is not in this register.
     func child(_ id: UUID, in tx: borrowing Transaction) throws -> RegisteredChild? {
         try children(where: "u.person_id = \(id)", in: tx).first
     }
 
-    /// By pieces of a name, or by a number that a child has, has had or asks for; four of its digits are enough.
+    /// Finds children by parts of a name, or by a present, former or requested number; four digits are enough.
     func search(_ text: String, limit: Int, in tx: borrowing Transaction) throws -> [RegisteredChild] {
         let words = FindPeople.words(of: text)
         guard !words.isEmpty else { return [] }
@@ -56,7 +56,9 @@ struct CertificateRegister: Sendable {
             """, as: RegisteredChild.self)
     }
 
-    /// `from` and `where` of a statement about its pupils `u`, each with the person `p`, the certificate `a` and the last decision `d`.
+    /// The SQL after `from` that selects the register's pupils.
+    ///
+    /// It joins the pupil `u`, the person `p`, the certificate `a` and the last decision `d`.
     var pupils: SQL {
         """
         pupil u join person p on p.id = u.person_id
@@ -65,9 +67,9 @@ struct CertificateRegister: Sendable {
         """
     }
 
-    /// A condition on those tables: a child under eighteen who has no certificate, and about whom nothing waits.
+    /// Returns a condition on ``pupils``: the child is under 18 and has no certificate, request or pending decision.
     ///
-    /// A family that asks has a number of its own, so its child gets none with the whole school.
+    /// A family's request names its own number, so that child is skipped when a whole school gets certificates.
     static func lacksCertificate(on day: Day) -> SQL {
         """
         (a.number is null and a.requested_number is null and d.is_answered is not false

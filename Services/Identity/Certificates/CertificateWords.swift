@@ -39,7 +39,7 @@ extension CertificateRefusal {
 }
 
 extension RegisteredChild.Decision {
-    /// «Activation, № 4702118635»
+    /// Returns the decision as text, such as «Activation, № 4702118635».
     func words(_ visit: Visit) -> String {
         let what =
             switch action {
@@ -68,7 +68,7 @@ extension RegisteredChild {
         }
     }
 
-    /// What is wrong with his number, a line each.
+    /// Returns one line of text for each conflict about the child's certificate number.
     func dispute(_ visit: Visit) -> [String] {
         claimedNumbers(visit).map(\.title) + (isNumberShared ? [visit.tr("Another child has the number %@ too.", number ?? "")] : [])
     }

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the keeper of a register decides on his pages.
+/// The handlers of the forms in which a register keeper issues, activates, declines and corrects certificates.
 struct DeskForms: Sendable {
     static let number = Input.digits("number", .tr("Certificate number"), count: 10).optional
     static let isChecked = Input.tick("checked")
@@ -23,7 +23,7 @@ struct DeskForms: Sendable {
         try await decide(visit) { child, reader in .init(child: child, action: .issue, number: try reader.read(Self.number)) }
     }
 
-    /// CE-3: only after the keeper has said that he checked the documents.
+    /// Activates a certificate, provided that the keeper confirms having checked the documents (CE-3).
     func activate(_ visit: Visit) async throws -> Answer {
         try await decide(visit) { child, reader in
             var errors = FieldErrors()
@@ -38,7 +38,9 @@ struct DeskForms: Sendable {
         try await decide(visit) { child, reader in .init(child: child, action: .decline, reason: try reader.read(Self.reason)) }
     }
 
-    /// A typed number goes before a chosen one. Without either, Ledger makes a new one for a child who shares his.
+    /// Settles the child's certificate number; a typed number takes precedence over a chosen one.
+    ///
+    /// Without either, Ledger makes a new number for a child who shares one with another child.
     func settle(_ visit: Visit) async throws -> Answer {
         try await decide(visit) { child, reader in
             let (chosen, typed) = try reader.read(Self.stored, Self.otherNumber)

@@ -7,11 +7,11 @@ import Messaging
 import Postgres
 import Tables
 
-/// A register that was kept elsewhere, brought as a list of children with their numbers (CE-2).
+/// Imports a register that was maintained elsewhere, as a list of children with their numbers (CE-2).
 ///
-/// A child is looked for only in the reader's register, so a row says nothing about who learns elsewhere.
+/// Children are looked up only in the user's register, so a row reveals nothing about pupils of other registers.
 struct RegisterList {
-    /// The preview shows a cell as it was understood, so these are the words of the lists themselves.
+    /// The values of the «activated» column; Russian as in the files, because the preview shows the parsed cell.
     private static let (yes, no) = ("да", "нет")
 
     static let kind = TableKind(
@@ -127,7 +127,9 @@ struct RegisterList {
             ], isNews: !decisions.isEmpty, bad: bad.sorted { $0.line < $1.line }, remarks: remarks, stored: stored)
     }
 
-    /// Ten digits, however they are grouped. Eight or nine are a number whose zeros in front a spreadsheet has dropped.
+    /// Returns the ten digits of a certificate number, however they are grouped, or nil.
+    ///
+    /// Eight or nine digits are padded with the leading zeros that a spreadsheet has dropped.
     static func number(_ written: String) -> String? {
         guard let digits = written.groupedDigits,
             digits.count == 10 || (8...9).contains(digits.count) && digits == written && digits.first != "0"
@@ -163,7 +165,9 @@ struct RegisterList {
         )
     }
 
-    /// Nil where the register has what the row says, or that is under way. A list never changes a number, and takes no activation back.
+    /// Returns the decision that a row calls for; nil if the register already agrees or the decision is pending.
+    ///
+    /// An import never changes a number and never revokes an activation.
     private static func decision(about entry: Entry, taken: Set<String>, now: Date, today: Day) throws(Refused) -> SendDecisions.Decision? {
         let child = entry.child
         if let own = child.number {

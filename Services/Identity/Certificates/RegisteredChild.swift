@@ -3,10 +3,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A child as the keeper of his register knows him: who he is, his certificate as Ledger last told it, and the last decision.
+/// A child in a register: personal data, the certificate as Ledger last published it, and the last decision.
 struct RegisteredChild: Sendable {
     struct Decision: Sendable {
-        /// For so long a decision without an answer counts as under way. After that the keeper may decide anew.
+        /// How long an unanswered decision counts as pending. After that the keeper may decide again.
         static let patience: TimeInterval = 600
 
         let action: CertificateAction
@@ -26,7 +26,7 @@ struct RegisteredChild: Sendable {
     let state: CertificateState
     let request: CertificateRequest?
     let declined: CertificateDecline?
-    /// His stored numbers while they disagree.
+    /// The conflicting certificate numbers stored for the child; empty if there is no conflict.
     let claims: [CertificateClaim]
     let isNumberShared: Bool
     let decision: Decision?
@@ -36,9 +36,10 @@ struct RegisteredChild: Sendable {
 
     func isAdult(on day: Day) -> Bool { lastDay.map { $0 < day } ?? false }
 
-    /// What those who are granted his certificate have given as his document, each text once.
+    /// Returns the child's identity documents, as entered by guardians with access to the certificate, each once.
     ///
-    /// Only what was last saved on a form that says so: earlier pages promised that nobody else sees it.
+    /// Only texts last saved on a form that discloses this are returned: earlier pages promised that nobody else sees
+    /// them.
     func documents(in tx: borrowing Transaction) throws -> [String] {
         try tx.rows(
             """

@@ -11,7 +11,7 @@ struct RegisteredChildPage: Page {
     /// The form that activates a certificate, and can issue one without activating it.
     struct Activation: Encodable, Sendable {
         let action: String
-        /// For a child who has no certificate.
+        /// The field for a certificate number; present only if the child has no certificate.
         let number: Field?
         let issue: String?
         let isTicked: Bool
@@ -42,9 +42,9 @@ struct RegisteredChildPage: Page {
     let request: String?
     let declined: String?
     let dispute: [String]
-    /// The search for the children who have his number.
+    /// The URL of the search for the children who share this child's number.
     let sharers: String?
-    /// The last decision: one of these three says how it stands.
+    /// The text about the last decision if it is pending; `done` and `refused` hold it otherwise.
     private(set) var waiting: String?
     private(set) var done: String?
     private(set) var refused: String?

@@ -17,10 +17,7 @@ struct SendDecisions: Sendable {
     let by: UUID
     let now: Date
 
-    /// The same decision is not sent again while it is under way, so a second press changes nothing.
-    ///
-    /// - Parameter decisions: at most one for a child.
-    /// - Returns: how many were sent.
+    /// Sends the decisions to Ledger, skipping those already pending, so that a second click changes nothing.
     @discardableResult
     func run(_ decisions: [Decision], in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {
         let commands = decisions.map {

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps the copy of Ledger's certificates, and Ledger's answers to the keepers' decisions.
+/// Updates the local copy of Ledger's certificates, and records Ledger's answers to the keepers' decisions.
 enum WhenCertificateChanges {
     static let hearing = Hearing(
         queue: "identity.certificates",
@@ -42,7 +42,7 @@ enum WhenCertificateChanges {
         try LastDays.correct(of: changed, in: tx, outbox)
     }
 
-    /// An answer counts also when a later state has overtaken the one that brings it.
+    /// Marks decisions as answered, even when the event with the answer is older than the stored state.
     private static func note(_ answers: [(child: UUID, answer: CertificateAnswer)], in tx: borrowing Transaction) throws {
         guard !answers.isEmpty else { return }
         try tx.execute(

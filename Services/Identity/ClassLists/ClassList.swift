@@ -69,7 +69,7 @@ struct ClassList: Sendable {
         }
     }
 
-    /// A row for each parent, so that a telephone stands beside its name.
+    /// Returns the printable list, with a row for each parent so that each phone number is beside its owner.
     func paper(_ visit: Visit) -> Paper {
         let rows = pupils.enumerated().flatMap { index, pupil in
             let own: [TableCell] = [.number(index + 1), .text(pupil.name.full), pupil.birthDate.map(TableCell.day) ?? .empty]
@@ -94,7 +94,9 @@ struct ClassList: Sendable {
 }
 
 extension RosterContact {
-    /// What the school's lists say of the person `p`, as a fingerprint. It may have stayed with an account that was merged into his.
+    /// SQL for the contacts of the person `p` as the school's lists gave them, in fingerprint form.
+    ///
+    /// They may be stored with an account that was merged into `p`.
     static var listed: SQL {
         """
         (select t.roster_line from contact t

@@ -27,7 +27,7 @@ struct ClassListPage: Page {
     let pupils: [Pupil]
     let pdf: String
     let xlsx: String
-    /// The other papers of the class.
+    /// The URL of the page with the class's other printable documents.
     let back: String
 
     init(_ list: ClassList, _ visit: Visit) {

@@ -10,7 +10,7 @@ struct ListedClass: Sendable, Equatable {
     let name: ClassName
     let pupils: Int
     let teachers: [String]
-    /// Nobody learns, works or is expected in it.
+    /// Whether the class has no pupils, no staff, and no pending transfer or order into it.
     let isIdle: Bool
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> [ListedClass] {
@@ -34,19 +34,19 @@ struct ListedClass: Sendable, Equatable {
     }
 }
 
-/// A school has a new class, or one again that was closed.
+/// Creates a class in a school, or reopens a closed one.
 struct OpenClass: Sendable {
     let schoolID: UUID
     let name: ClassName
 
-    /// What became of it.
+    /// Whether the class was created, reopened or already open.
     enum Outcome: Sendable, Equatable {
         case opened(UUID)
         case reopened(UUID)
         case known
     }
 
-    /// Publishes no event: the caller does.
+    /// Creates or reopens the class. Publishes no event: the caller does.
     ///
     /// - Throws: ``EntryRefused/gradeUnknown``.
     func run(in transaction: borrowing Transaction) throws -> Outcome {
@@ -69,7 +69,7 @@ struct OpenClass: Sendable {
     }
 }
 
-/// A class is opened on a page.
+/// Opens a class at a user's request, writes the audit line and publishes the class.
 struct EnterClass: Sendable {
     let schoolID: UUID
     let name: ClassName
@@ -87,7 +87,7 @@ struct EnterClass: Sendable {
     }
 }
 
-/// A class in which nobody is any more, or that was opened by mistake, is closed.
+/// Closes a class that has become empty or was opened by mistake.
 struct CloseClass: Sendable {
     let schoolID: UUID
     let classID: UUID

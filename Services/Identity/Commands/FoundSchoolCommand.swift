@@ -31,7 +31,7 @@ struct FoundSchoolCommand: AsyncParsableCommand {
 }
 
 extension FoundSchool {
-    /// From the options of a command.
+    /// Creates the command from command-line options.
     ///
     /// - Throws: `ValidationError`.
     init(typedCode code: String, name: String, zone: String, person: (option: String, name: String), gender: String?) throws {
@@ -52,7 +52,7 @@ extension FoundSchool {
         self.init(code: code, name: name, zone: zone, curator: first, gender: told, now: Date())
     }
 
-    /// Founds it, and prints how its first person comes in.
+    /// Founds the school or municipality, and prints its first user's invitation or sign-in link.
     func runAndInvite(_ options: ServiceOptions) async throws {
         try await withParts(of: IdentityService.self, options) { parts in
             let outbox = parts.outbox

@@ -39,7 +39,7 @@ struct PlaceSchoolCommand: AsyncParsableCommand {
         for line in places { print(line) }
     }
 
-    /// A line for each of these schools; for all, when none is named.
+    /// Returns a line for each named school with its municipality; for all schools if `codes` is empty.
     static func places(of codes: [String], in transaction: borrowing Transaction) throws -> [String] {
         try transaction.rows(
             """

@@ -27,7 +27,7 @@ struct ResealSecretsCommand: AsyncParsableCommand {
     }
 }
 
-/// Seals every second step with the current key, each in a transaction of its own, while people sign in.
+/// Re-encrypts every second-factor secret with the current key, one transaction each, so sign-ins can go on.
 struct ResealSecrets: Sendable {
     let box: SecretBox
 

@@ -5,7 +5,9 @@ import Messaging
 import Postgres
 
 extension AccessReset {
-    /// Tells the person by letter. It holds no secret, so an address from the school's lists gets it unconfirmed.
+    /// E-mails the person that their access was reset.
+    ///
+    /// The message holds no secret, so it also goes to an unconfirmed address from the school's lists.
     func tell(_ personID: UUID, now: Date, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let found = try transaction.first(
             """

@@ -6,7 +6,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Classes are opened and closed, and staff entered, on pages.
+/// The routes that open and close classes and add staff members.
 struct ClassAndStaffRoutes: Sendable {
     static let staff = StaffInputs()
     static let newClass = Input.line("class", .tr("New class"), maximumLength: 40).assisted(placeholder: .verbatim("7Б"))

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The classes of a school: how many learn there, who answers for them; a new one is opened here.
+/// The page of a school's classes with their pupil counts and class teachers, and a form to open a new one.
 struct ClassesPage: Page {
     static let template = "entry/classes"
 
@@ -50,9 +50,9 @@ struct LeaversPage: Page {
         let id: UUID
         let name: PersonName
         let className: ClassName?
-        /// When it was entered.
+        /// When the leaving was recorded.
         let leftAt: Date?
-        /// His first day away, where it is known.
+        /// The pupil's first day away, if known.
         let leftOn: Day?
     }
 
@@ -61,9 +61,9 @@ struct LeaversPage: Page {
         let name: String
         let what: String
         let action: String
-        /// His statement of marks and certificate of study, in Journal.
+        /// The URL of the pupil's statement of marks and certificate of study, in Journal.
         let papers: String
-        /// His page in the alphabetical book.
+        /// The URL of the pupil's entry in the alphabetical book.
         let orders: String
     }
 

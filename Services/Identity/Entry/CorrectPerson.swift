@@ -4,22 +4,24 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Somebody's data are corrected on a page: name, birth date, number, a pupil's class and his first day in it.
+/// Corrects a person's name, birth date or list number, and a pupil's class and first day in it.
 ///
-/// What the lists said last is left as it is, so an import that says the same once more does not undo it.
+/// The stored line of the last import is untouched, so importing the same line again does not undo the correction.
 struct CorrectPerson: Sendable {
     let personID: UUID
     let name: PersonName
     let gender: Gender
-    /// Nil leaves what is known.
+    /// The new birth date; nil keeps the stored one.
     let birthDate: Day?
-    /// Of a pupil; nil leaves him where he is.
+    /// A pupil's new class; nil keeps the present one.
     let classID: UUID?
-    /// Nil leaves what he has.
+    /// The new number in the school's lists; nil keeps the stored one.
     let number: String?
     let by: UUID
     let now: Date
-    /// Of a pupil. With a new class it is the day of the move, which is today if the form names no other day than the stored one.
+    /// A pupil's first day in the class.
+    ///
+    /// With a new class it is the day of the move, which is today unless it differs from the stored first day.
     var firstDay = FirstDay.notSaid
 
     /// - Returns: whether anything has changed.
@@ -77,7 +79,10 @@ struct CorrectPerson: Sendable {
         return true
     }
 
-    /// Of people who have to do with two schools, staff are corrected by the school of their oldest role, and parents by themselves.
+    /// Returns whether the user may correct the person's name, gender and birth date.
+    ///
+    /// Of people shared by two schools, staff are corrected by the school of their oldest role, and parents only by
+    /// themselves.
     private func mayRename(in transaction: borrowing Transaction) throws -> Bool {
         let kept = try SchoolsOf.keeper(by, [.curator, .secretary], in: transaction)
         if try SchoolsOf.shared([personID], beyond: kept, in: transaction).isEmpty { return true }
@@ -93,7 +98,7 @@ struct CorrectPerson: Sendable {
         try transaction.first("select not ended from pupil where person_id = \(personID)", as: Bool.self) ?? false
     }
 
-    /// - Returns: the new class; nil when he stays where he is.
+    /// Moves the pupil to `classID` and returns that class's name; nil if the class does not change.
     private func move(in transaction: borrowing Transaction) throws -> String? {
         guard let classID else { return nil }
         let target = try transaction.first(
@@ -116,7 +121,7 @@ struct CorrectPerson: Sendable {
         return ClassName(grade: grade, letter: letter).description
     }
 
-    /// `PupilChanged` carries the number, so a new number needs a new version of it.
+    /// Increments the pupil's version, because `PupilChanged` carries the list number. Returns the IDs to publish.
     private func repeatPlace(in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows("update pupil set version = version + 1 where person_id = \(personID) returning person_id", as: UUID.self)
     }

@@ -4,16 +4,18 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The school names a pupil's parent on a page. He gets what a parent in its lists gets, and stays when a complete list lacks him.
+/// Adds a pupil's parent from a form.
+///
+/// The parent gets the same access as an imported one, and keeps it when a complete list omits them.
 struct EnterParent: Sendable {
     let childID: UUID
     let name: PersonName
     let gender: Gender
     let relation: String?
     let contact: RosterContact
-    /// As the school's lists have it; nil where they do not name him yet: then one is made.
+    /// The parent's number in the school's lists; if nil, one is generated.
     let number: String?
-    /// `returns` names a parent whom the school knows by another child. His name and contacts stay as they are.
+    /// The answer about namesakes; `returns` picks another pupil's parent, whose name and contacts stay unchanged.
     let namesake: Namesake.Answer
     let by: UUID
     let now: Date
@@ -79,14 +81,14 @@ struct EnterParent: Sendable {
     }
 }
 
-/// Takes back a parent who was added on a page, with his unused codes and the adults whom he has let in.
+/// Removes a parent who was added by hand, revoking their unused invitations and the access they delegated.
 struct RemoveParent: Sendable {
     let childID: UUID
     let parentID: UUID
     let by: UUID
     let now: Date
 
-    /// - Returns: false where he was not added to this child on a page.
+    /// Removes the parent; returns false if they were not added to this child by hand.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
         let school = try transaction.first("select school_id from pupil where person_id = \(childID) for update", as: UUID.self)
         // Ended as by the lists, so that a list that names him later brings him back.
@@ -113,10 +115,10 @@ struct RemoveParent: Sendable {
 struct KnownParent: Sendable {
     let id: UUID
     let name: PersonName
-    /// Those at this school: `Ветрова Анна`.
+    /// The names of the adult's children at this school, such as `Ветрова Анна`.
     let children: [String]
 
-    /// Those with this surname and name, whatever their patronymic.
+    /// Returns up to 12 parents at the school with this surname and given name, whatever their patronymic.
     static func called(_ name: PersonName, at school: UUID, in transaction: borrowing Transaction) throws -> [KnownParent] {
         let key = "\(name.surname) \(name.given)"
         let whole = SQL.folded("\(key)::text")

@@ -4,14 +4,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A pupil is entered on a page. He comes in as a line of the school's list does: by its rules and with its events.
+/// Adds a pupil from a form, through the list importer, so that the same rules and events apply.
 struct EnterPupil: Sendable {
     let schoolID: UUID
     let classID: UUID
     let name: PersonName
     let gender: Gender
     let birthDate: Day
-    /// As the school's lists have it; nil where they do not name him yet: then one is made.
+    /// The pupil's number in the school's lists; if nil, one is generated.
     let number: String?
     let namesake: Namesake.Answer
     let by: UUID
@@ -46,7 +46,7 @@ struct EnterPupil: Sendable {
         return id
     }
 
-    /// The number of somebody who had left and comes back.
+    /// Returns the list number of the former pupil who is being re-admitted; nil for a new pupil.
     private func whoReturns(in transaction: borrowing Transaction) throws -> String? {
         switch namesake {
         case .somebodyElse: return nil

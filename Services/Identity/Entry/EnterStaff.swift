@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A member of staff is entered on a page, with everything that he does at the school (SC-06).
+/// Adds a member of staff from a form, with all their roles at the school (SC-06).
 struct EnterStaff: Sendable {
-    /// One of his roles; the class as typed, empty for none.
+    /// One role to give; `className` is as typed, and empty for a role without a class.
     struct Post: Sendable, Equatable {
         let role: Role
         var className = ""
@@ -17,7 +17,7 @@ struct EnterStaff: Sendable {
     let name: PersonName
     let gender: Gender
     let contact: RosterContact
-    /// As the school's lists have it; nil where they do not name him yet: then one is made.
+    /// The person's number in the school's lists; if nil, one is generated.
     let number: String?
     let posts: [Post]
     let namesake: Namesake.Answer
@@ -36,7 +36,7 @@ struct EnterStaff: Sendable {
         return id
     }
 
-    /// Somebody who worked here before and does again.
+    /// Returns the ID of the former staff member who is being rehired; nil for a new person.
     private func returning(in transaction: borrowing Transaction) throws -> UUID? {
         switch namesake {
         case .somebodyElse: return nil

@@ -7,7 +7,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Single people and classes, entered, corrected and dismissed on pages; whole lists have their own.
+/// The routes that add, correct, dismiss and re-admit one person at a time; imports have their own routes.
 struct EntryRoutes: Sendable {
     static let pupil = PupilInputs()
     static let correction = CorrectionInputs()
@@ -184,7 +184,7 @@ struct EntryRoutes: Sendable {
 }
 
 extension Cabinet {
-    /// Runs a command that enters or changes somebody, in one transaction. What it refuses is thrown as an error beside its field.
+    /// Runs a command that adds or changes a person in one transaction, and rethrows refusals as `FieldErrors`.
     func enter<T: Sendable>(for visit: Visit, _ work: @escaping @Sendable (borrowing Transaction, Outbox) throws -> T) async throws -> T {
         do {
             return try await database.transaction { [outbox] in try work($0, outbox) }

@@ -2,21 +2,21 @@ import Foundation
 import Kernel
 import Postgres
 
-/// People of a school who are called alike: before somebody is entered a second time, it is asked whether it is he.
+/// A person at the school with the same name as one being added; the form asks about them to avoid a duplicate.
 struct Namesake: Sendable, Equatable {
     let id: UUID
     let name: PersonName
     let birthDate: Day?
-    /// Of a pupil; the last one of a pupil who has left.
+    /// A pupil's class, or the last class of a pupil who has left.
     let className: ClassName?
-    /// A pupil who has left, or staff without a role at the school.
+    /// Whether this is a pupil who has left, or a staff member with no role left at the school.
     let hasLeft: Bool
 
-    /// What the answer was.
+    /// The user's answer to whether the new person is one of the namesakes.
     enum Answer: Sendable, Equatable {
         case notAsked
         case somebodyElse
-        /// It is this one, who had left and comes back.
+        /// The person is the namesake with this ID, who is coming back.
         case returns(UUID)
 
         init(_ text: String?) {

@@ -3,16 +3,20 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A child whom an order will enrol. Until its day he is stored like a pupil who has left and has no class, and no service is told of him.
+/// A child whom an order will enrol.
+///
+/// Until the order takes effect the child is stored as a departed pupil without a class, and no event about the child
+/// is published.
 struct Newcomer: Sendable {
     let schoolID: UUID
     let name: PersonName
     let gender: Gender
     let birthDate: Day
-    /// As the school's lists have it; nil where they do not name him yet: then one is made.
+    /// The child's number in the school's lists; if nil, one is generated.
     let number: String?
 
-    /// - Returns: his identifier.
+    /// Stores the child and returns the new person's ID.
+    ///
     /// - Throws: ``EntryRefused/numberTaken``.
     func enter(in tx: borrowing Transaction) throws -> UUID {
         let id = UUID.v7()

@@ -12,7 +12,7 @@ struct ParentsPage: Page {
         let name: String
         let what: String
         let address: String
-        /// For somebody who was added on this page.
+        /// The dialog that removes the parent; present only for a parent who was added by hand.
         let removal: Confirmation?
     }
 
@@ -30,7 +30,7 @@ struct ParentsPage: Page {
     let action: String
     let done: String?
     let parents: [Parent]
-    /// Nil for a reader who may not issue them.
+    /// The URL of the family's invitations; nil if the user may not issue them.
     let invitations: String?
     let question: String?
     let candidates: [Candidate]

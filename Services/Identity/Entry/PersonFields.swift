@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The fields in which somebody is typed, the same on every page that has them: filled with what was typed or with what is known.
+/// The rendered name, gender and number fields that all person forms share, filled with typed or stored values.
 struct PersonFields: Encodable, Sendable {
     let surname: Field
     let given: Field
@@ -32,13 +32,13 @@ struct PersonFields: Encodable, Sendable {
 }
 
 extension FormRenderer {
-    /// For a form about a person, whose values are often pasted: they are shown again without the spaces around them.
+    /// Returns a renderer that shows the submitted values trimmed, since personal data are often pasted.
     static func trimming(for visit: Visit, errors: FieldErrors) async throws -> FormRenderer {
         let typed = try await FormRenderer(for: visit, errors: errors).typed
         return FormRenderer(for: visit, typed: typed.map { Form(values: $0.values.mapValues { $0.map(\.trimmed) }) }, errors: errors)
     }
 
-    /// The name about whose namesakes a refused form asks; nil when it asks nothing.
+    /// Returns the typed name if the form was rejected with the question about namesakes; otherwise nil.
     func name(askedAbout answer: Input<String>) -> PersonName? {
         guard errors[answer] != nil, let reader else { return nil }
         var ignored = FieldErrors()

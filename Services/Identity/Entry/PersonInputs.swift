@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The fields in which somebody is typed, the same in every form that has them.
+/// The name, gender and number inputs that all person forms share.
 struct PersonInputs: Inputs {
     /// The surname, or the whole name.
     let surname = Input.line("surname", .tr("Surname"), maximumLength: 3 * maximumNameLength + 2).ifEmpty(.tr("Write the surname."))
@@ -14,7 +14,9 @@ struct PersonInputs: Inputs {
 
     private static let maximumNameLength = NameRule.maximumLength
 
-    /// The name, taken apart where it was pasted whole. One that is wrong is given too, so that more can be said of it.
+    /// Reads the name, splitting one that was pasted whole into the surname field.
+    ///
+    /// An invalid name is returned too, so that later checks can add their errors.
     func name(in reader: FormReader, noting errors: inout FieldErrors) -> PersonName? {
         let visit = reader.visit
         let last = reader.read(surname, noting: &errors)
@@ -39,7 +41,7 @@ struct PersonInputs: Inputs {
         return name.withCapitals.withoutDash
     }
 
-    /// The one that was chosen, else the one that the name says.
+    /// Returns the chosen gender, or else the one inferred from the name; notes an error if the name is unclear.
     func gender(of name: PersonName?, in reader: FormReader, noting errors: inout FieldErrors) -> Gender? {
         if let chosen = reader[gender] { return chosen }
         guard let name else { return nil }
@@ -115,7 +117,7 @@ extension Input<Day?> {
 }
 
 extension FormReader {
-    /// What the form says of a pupil's first day.
+    /// Reads a pupil's first day: `notSaid` if the form lacks the field, `beforeRecords` if it is empty.
     func firstDay(_ input: Input<Day?>, noting errors: inout FieldErrors) -> FirstDay {
         guard has(input) else { return .notSaid }
         return read(input, noting: &errors).map(FirstDay.on) ?? .beforeRecords
@@ -141,6 +143,6 @@ extension Input<Day> {
 }
 
 extension FieldErrors {
-    /// What a command refused, beside its field.
+    /// Creates the error that shows a refusal beside its form field.
     init(_ refused: EntryRefused, _ visit: Visit) { self.init([refused.field: visit.tr(refused.text)]) }
 }

@@ -2,15 +2,15 @@ import Foundation
 import Kernel
 import Web
 
-/// Somebody of the same name, as he is asked about.
+/// The question whether a person being added is one of the existing people with the same name.
 struct NamesakeQuestion: Encodable, Sendable {
     struct Candidate: Encodable, Sendable {
         let id: UUID
         let name: String
         let what: String
-        /// Whether he may be taken back instead of being entered a second time.
+        /// Whether this person has left, and so can be re-admitted instead of being added twice.
         let mayReturn: Bool
-        /// Where it is the one who is there, this is his page.
+        /// The URL of the person's page; nil for one who has left.
         let address: String?
     }
 
@@ -35,7 +35,7 @@ struct NamesakeQuestion: Encodable, Sendable {
     }
 }
 
-/// A new pupil is typed, one after another where there are several.
+/// The form for adding a pupil, shown again after each one so that several can be added in a row.
 struct PupilEntryPage: Page {
     static let template = "entry/pupil"
 
@@ -57,7 +57,7 @@ struct PupilEntryPage: Page {
     let since: Field
     let birth: Field
     let person: PersonFields
-    /// Where classes are opened, for a school that has none yet.
+    /// The URL of the classes page, offered when the school has no classes yet.
     let classes: String
     let hasClasses: Bool
 
@@ -89,7 +89,7 @@ struct PupilEntryPage: Page {
     }
 }
 
-/// What is known of somebody, to be corrected; and where a pupil leaves.
+/// The page for correcting a person's data and for recording that a pupil has left.
 struct PersonDataPage: Page {
     static let template = "entry/person"
 
@@ -99,14 +99,14 @@ struct PersonDataPage: Page {
     let name: String
     let done: String?
     let person: PersonFields
-    /// Of a pupil.
+    /// The class selector; nil unless the person is a pupil.
     let classField: Field?
     let since: Field?
     let birth: Field?
     let leaving: Confirmation?
-    /// The day in the form of ``leaving``.
+    /// The date field of the ``leaving`` dialog.
     let left: Field
-    /// Whether that form came back refused.
+    /// Whether the ``leaving`` dialog was submitted with an error.
     let isLeaving: Bool
 
     init(_ visit: Visit, _ card: PersonCard, gender: Gender, classes: [ListedClass], form sent: FormRenderer) {

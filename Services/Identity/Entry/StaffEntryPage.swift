@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// A new member of staff is typed, with everything that he does at the school.
+/// The form for adding a member of staff with all their roles at the school.
 struct StaffEntryPage: Page {
     static let template = "entry/staff"
 

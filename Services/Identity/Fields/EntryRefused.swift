@@ -1,15 +1,15 @@
-/// Why something that was typed about a person or a class was not taken, and beside which field it is said.
+/// A validation error in a form about a person or a class, with the field beside which it is shown.
 enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     case noSuchClass
     case numberTaken
-    /// There are people of this name: whoever types decides whether it is one of them.
+    /// People with this name exist, and the user must say whether the new person is one of them.
     case namesakes
     case notOfThisSchool
     case keptElsewhere
     case classNotEmpty
     case gradeUnknown
     case classKnown
-    /// A pupil who was in another class before has a known first day.
+    /// The first day is required, because the pupil was in another class before.
     case firstDayNeeded
     case beforeEarlierClass
     case atFormerSchool

@@ -2,7 +2,7 @@ import Kernel
 
 /// What may be stored as a person's name, whether it comes by a form, a list or a command.
 enum NameRule {
-    /// Of the surname, the given name and the patronymic, each.
+    /// The maximum length of each part of a name: surname, given name, patronymic.
     static let maximumLength = 80
 
     enum Fault: CaseIterable {
@@ -17,7 +17,9 @@ enum NameRule {
         }
     }
 
-    /// Dashes alone pass: lists write them for a patronymic that somebody does not have.
+    /// Returns why a part of a name is invalid, or nil.
+    ///
+    /// Dashes alone are valid: lists write them for a missing patronymic.
     static func fault(of part: String) -> Fault? {
         guard part.count <= maximumLength else { return .tooLong }
         let bytes = part.utf8
@@ -29,7 +31,7 @@ enum NameRule {
         fault(of: name.surname) ?? fault(of: name.given) ?? fault(of: name.patronymic ?? "")
     }
 
-    /// What is wrong with the name that somebody gives for himself, by the field of the form.
+    /// Returns the validation errors, by form field, of the name that users enter for themselves.
     static func errors(ofOwn name: PersonName) -> [String: FieldMessage] {
         let parts = ["surname": name.surname, "given": name.given, "patronymic": name.patronymic ?? ""]
         var errors = parts.compactMapValues { fault(of: $0).map { FieldMessage($0.text) } }

@@ -4,9 +4,9 @@ import Postgres
 
 /// What a form says about a pupil's first day in his class.
 enum FirstDay: Sendable, Equatable {
-    /// The form has no such field, as a program's or a list's.
+    /// The input has no such field, as in an API request or an imported list.
     case notSaid
-    /// He was there before the school's records began.
+    /// The pupil was in the class before the school's records began.
     case beforeRecords
     case on(Day)
 }
@@ -18,8 +18,10 @@ struct PupilDates {
 
     init(of pupil: UUID) { self.pupil = pupil }
 
-    /// The first day of pupils who come without a date, by class. It is today in a class that had pupils before today. A class that is
-    /// only being entered is left out: its pupils were there before the records began.
+    /// Returns, by class, the first day for pupils who are added without a date.
+    ///
+    /// It is today for a class that had pupils before today. A class filled for the first time is omitted: its pupils
+    /// predate the records.
     static func ofNewcomers(to classes: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Day] {
         guard !classes.isEmpty else { return [:] }
         let rows = try transaction.rows(
@@ -34,7 +36,7 @@ struct PupilDates {
         return Dictionary(rows, uniquingKeysWith: { $1 })
     }
 
-    /// His first day in the present class; nil where it is not known. Locks the pupil.
+    /// Returns the pupil's first day in the present class, or nil if unknown. Locks the pupil's row.
     func since(in transaction: borrowing Transaction) throws -> Day? {
         try transaction.first("select since_on from pupil where person_id = \(pupil) for update", as: Day?.self) ?? nil
     }
@@ -72,7 +74,7 @@ struct PupilDates {
         return true
     }
 
-    /// Moves the end of the class that he has just left, so that `day` is his first day away.
+    /// Moves back the end of the pupil's last stay in a class, so that `day` is the first day away.
     func end(before day: Day, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """

@@ -2,17 +2,18 @@ import Events
 import Foundation
 import Postgres
 
-/// How much of the listed person's account the codes of one registration open. Whoever prints a code can register with it, so it
-/// stands only for his school, and for roles that he could give. The operator's code stands for everything.
-/// A parent's code goes home through many hands, so it never stands for a role.
+/// How much of a person's account the invitation codes of one registration may unlock.
+///
+/// Whoever prints a code can register with it, so it covers only the issuer's school and roles that the issuer could
+/// give. The operator's code covers everything. A parent's code passes through many hands, so it never covers a role.
 enum CodeReach: Sendable {
     case whole
-    /// He has a role or a child at a school whose code is not among them.
+    /// The person has a role or a child at a school for which no code was presented.
     case lacksSchool
-    /// He holds a role that whoever printed that school's code could not give.
+    /// The person holds a role that the issuer of that school's code could not give.
     case lacksRole
 
-    /// By the ties of this moment: the person may have got others since the codes were printed.
+    /// Returns the reach of the codes, judged by the person's present roles and children, not those at printing.
     static func of(_ first: Invitation, and others: [Invitation] = [], in transaction: borrowing Transaction) throws -> CodeReach {
         guard let personID = first.personID else { return .whole }
         let roles = try HeldRole.of(personID, in: transaction)

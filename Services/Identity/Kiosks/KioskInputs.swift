@@ -1,9 +1,9 @@
 import Web
 
-/// What is typed at a terminal. Whatever cannot be read is a wrong guess, and is counted as one.
+/// The inputs of a self-service terminal. Unparsable input counts as a failed sign-in attempt.
 enum KioskInputs {
     struct SignIn: Inputs {
-        /// Its digits may be grouped in any way.
+        /// The account number; its digits may be grouped in any way.
         let account = Input.line("account", maximumLength: 40)
         let pin = Input.secret("pin", maximumLength: 20)
     }
@@ -17,7 +17,7 @@ enum KioskInputs {
     static let hasLeft = Input.tick("why", value: "out")
 
     static let cabinet = "/identity/kiosk/cabinet"
-    /// Where a key of the terminal leads.
+    /// The page that a button of the terminal opens.
     static let destination = Input<String>.choice(
         "to",
         among: [cabinet, "/ledger/kiosk", "/canteen/kiosk", "/journal/kiosk", "/notifier/kiosk"].map { (text: $0, value: $0, title: nil) })

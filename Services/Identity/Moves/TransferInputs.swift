@@ -4,7 +4,7 @@ import Web
 /// The fields of the forms about transfers, and the parameters of their pages.
 enum TransferInputs {
     struct Request: Inputs {
-        /// Whose classes are offered.
+        /// The school whose classes the form offers.
         let school = Input.identifier("school", .tr("School")).optional
         let schoolClass = Input.identifier("class", .tr("Class")).explained(.tr(TransferRefused.noSuchClass.text))
     }

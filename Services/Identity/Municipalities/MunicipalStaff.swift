@@ -8,9 +8,9 @@ import Postgres
 struct MunicipalStaff: Sendable {
     struct Member: Sendable {
         let staff: StaffMember
-        /// By which the operator's commands name him.
+        /// The list number by which the operator's commands identify the person.
         let number: String?
-        /// The end of the invitation that he has not used yet.
+        /// When the person's unused invitation expires.
         let invitedUntil: Date?
     }
 
@@ -19,7 +19,7 @@ struct MunicipalStaff: Sendable {
     let members: [Member]
     let offers: [RoleOffer]
 
-    /// Nil for a school.
+    /// Returns the municipality's name; nil if `id` is a school, unknown or closed.
     static func name(of id: UUID, in transaction: borrowing Transaction) throws -> String? {
         try transaction.first("select name from school where id = \(id) and is_municipality and not ended", as: String.self)
     }

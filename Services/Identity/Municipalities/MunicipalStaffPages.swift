@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Web
 
-/// The staff of the municipalities whose authorised body the reader is.
+/// The page that lists the staff of the municipalities where the user is the authorised body.
 struct MunicipalStaffPage: Page {
     static let template = "municipality/staff"
 
@@ -75,7 +75,7 @@ struct MunicipalStaffPage: Page {
     }
 }
 
-/// A new member of a municipality's staff is typed, with his roles.
+/// The form for adding a member of a municipality's staff, with their roles.
 struct MunicipalEntryPage: Page {
     static let template = "municipality/entry"
 

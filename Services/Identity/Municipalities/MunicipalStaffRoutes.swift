@@ -89,7 +89,7 @@ struct MunicipalStaffRoutes: Sendable {
         return .seeOther("/identity/municipal-staff")
     }
 
-    /// The person of the address, if he works at its municipality.
+    /// Returns the municipality and the person in the request's path; throws unless the person works there.
     private func member(_ visit: Visit) async throws -> (municipality: UUID, person: UUID) {
         let id = try visit.uuid("municipality")
         let person = try visit.uuid("person")
@@ -98,7 +98,7 @@ struct MunicipalStaffRoutes: Sendable {
         return (id, person)
     }
 
-    /// Shows the sheet: the only time its code is seen.
+    /// Issues an invitation and returns its printable sheet, the only place where the code is ever shown.
     private func invite(_ visit: Visit) async throws -> Answer {
         let (id, person) = try await member(visit)
         let command = IssueInvitations(

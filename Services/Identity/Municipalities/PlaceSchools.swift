@@ -8,7 +8,7 @@ import Postgres
 struct PlaceSchools: Sendable {
     /// The schools' codes.
     let schools: [String]
-    /// Its code; nil takes them out.
+    /// The municipality's code; nil removes the schools from their municipality.
     let municipality: String?
     let now: Date
 
@@ -24,7 +24,7 @@ struct PlaceSchools: Sendable {
         }
     }
 
-    /// A school that is there already stays as it is.
+    /// Moves the schools; one that is already in place is left unchanged.
     ///
     /// - Throws: ``Refused``, before anything is changed.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
@@ -48,9 +48,9 @@ struct PlaceSchools: Sendable {
     }
 }
 
-/// Says a municipality, its schools and the rights of its staff again under new versions.
+/// Republishes a municipality, its schools and the rights of its staff under new versions.
 ///
-/// A service that heard of them before its upgrade has passed over what it did not know, and takes no version twice.
+/// A service that consumed them before its upgrade ignored what it did not know, and never applies a version twice.
 struct RetellMunicipality: Sendable {
     let id: UUID
 

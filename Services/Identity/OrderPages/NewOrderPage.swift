@@ -23,20 +23,20 @@ struct NewOrderPage: Page {
     let action: String
     let kind: String
     let explanation: String
-    /// The first step, where the pupils' class is not known yet.
+    /// The class selector, shown as a first step while no pupils are listed yet.
     let classChoice: Field?
     let from: UUID?
     let pupils: [Pupil]
     let tickAll: String?
     let namesakes: NamesakeQuestion?
     let refusal: String?
-    /// Of the movement, beginning with those of a new child.
+    /// The fields that describe the movement, preceded by the personal fields for a new child.
     let fields: [Field]
     let isPromotion: Bool
     let isConditional: Bool
-    /// Of the order and the council's minutes.
+    /// The number and date fields of the order and of the council's minutes.
     let papers: [Field]
-    /// The number of an order of another kind, to which the form adds if it is sent again.
+    /// The number of an existing order of another kind; resubmitting the form adds the lines to that order.
     let joined: String?
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {

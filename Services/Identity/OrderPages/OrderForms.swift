@@ -6,10 +6,10 @@ import Messaging
 import Postgres
 import Web
 
-/// What the forms about orders do.
+/// The handlers of the forms that issue, number, correct and cancel orders about pupils.
 struct OrderForms: Sendable {
     static let keepsPlaces = Input.tick("keep")
-    /// The kind of lines that are only taken out of an order.
+    /// The kind of lines to detach from an order, without cancelling their movements.
     static let released = Input<OrderKind>.choice("release", of: Array(OrderKind.allCases)).optional
 
     let cabinet: Cabinet
@@ -55,7 +55,7 @@ struct OrderForms: Sendable {
         return Newcomer(schoolID: school, name: name, gender: gender, birthDate: born, number: number)
     }
 
-    /// The child, entered; or the namesake who comes back.
+    /// Stores the new child and returns the ID, or returns the ID of the namesake who is being re-admitted.
     private static func pupil(_ child: Newcomer, _ namesake: Namesake.Answer, in tx: borrowing Transaction) throws -> UUID {
         if case .returns(let id) = namesake { return id }
         if namesake == .notAsked, try !Namesake.find(child.name, kind: "pupil", at: child.schoolID, in: tx).isEmpty {
@@ -118,7 +118,7 @@ struct OrderForms: Sendable {
         return Self.saved(line: id, of: orders.schoolID)
     }
 
-    /// Runs a command in one transaction. What it refuses is thrown as an error beside its field.
+    /// Runs a command in one transaction, and rethrows its refusals as `FieldErrors`.
     func change<T: Sendable>(_ visit: Visit, _ work: @escaping @Sendable (borrowing Transaction, Outbox) throws -> T) async throws -> T {
         do {
             return try await cabinet.enter(for: visit, work)
@@ -139,12 +139,12 @@ struct OrderForms: Sendable {
         return ChangeOrders(schoolID: school, by: visit.viewer.personID, now: visit.now, today: visit.today, mayJoin: mayJoin)
     }
 
-    /// The order of the address, if it is this school's.
+    /// Returns the ID of the order in the request's path; throws `Problem.notFound` unless it is this school's.
     private func order(_ visit: Visit) async throws -> UUID {
         try await found("select id from pupil_order where id = \(try visit.uuid("order")) and school_id = \(try visit.uuid("school"))")
     }
 
-    /// The line of the address, if it is this school's.
+    /// Returns the ID of the line in the request's path; throws `Problem.notFound` unless it is this school's.
     private func line(_ visit: Visit) async throws -> UUID {
         try await found("select id from order_line where id = \(try visit.uuid("line")) and school_id = \(try visit.uuid("school"))")
     }

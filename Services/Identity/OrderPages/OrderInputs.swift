@@ -7,17 +7,17 @@ import Web
 struct PaperInputs: Inputs {
     let number = Input.paperNumber("order", .tr("Number of the order")).optional
     let day = Input.orderDay("signed", .tr("Date of the order")).optional
-    /// The number about which the refused form has said that an order of another kind has it.
+    /// The order number that the user was warned belongs to another kind of order; resending it confirms the choice.
     let joined = Input.line("joined", maximumLength: 40).optional
 
     func mayJoin(in reader: FormReader) -> Bool { reader[joined] != nil && reader[joined] == reader[number] }
 
-    /// What the form sends as ``joined``.
+    /// Returns the value for ``joined``: the typed number, if it was refused as that of another kind of order.
     func asked(in form: FormRenderer) -> String? {
         form.errors[number] == form.visit.tr(OrderRefused.numberOfOtherKind.text) ? form.reader?[number] : nil
     }
 
-    /// Nil where no number is written; the date alone says nothing, for the form proposes one.
+    /// Reads the order's number and date; nil without a number, since the form prefills the date.
     func paper(in reader: FormReader, noting errors: inout FieldErrors) -> SignedPaper? {
         let text = reader.read(number, noting: &errors)
         let signed = reader.read(day, noting: &errors)
@@ -25,7 +25,9 @@ struct PaperInputs: Inputs {
         return SignedPaper(text, on: signed)
     }
 
-    /// - Throws: ``FieldErrors``, with `others`.
+    /// Reads the order's number and date, both required.
+    ///
+    /// - Throws: ``FieldErrors``, including `others`.
     func neededPaper(in reader: FormReader, besides others: FieldErrors = FieldErrors()) throws -> SignedPaper {
         var errors = others
         let paper = paper(in: reader, noting: &errors)
@@ -36,7 +38,7 @@ struct PaperInputs: Inputs {
     }
 }
 
-/// What a line says of a movement.
+/// The inputs of an order line: effective date, reason, other school, and the order's number and date.
 struct LineInputs: Inputs {
     let effective = Input.orderDay("effective", .tr("Takes effect on")).optional
     let reason = Input.leavingReason
@@ -79,7 +81,7 @@ struct NumberingInputs: Inputs {
 }
 
 extension Input<String> {
-    /// «№ 114-у» is «114-у».
+    /// Returns an input for a document number that drops a leading «№»: «№ 114-у» becomes «114-у».
     static func paperNumber(_ name: String, _ label: Phrase) -> Input {
         line(name, label, maximumLength: 40).converted(
             .tr("Write a number like 114-у."),

@@ -24,7 +24,7 @@ struct StoredOrder: Sendable {
         lines = try ListedLine.all(of: school.id, where: "l.order_id = \(id)", in: tx)
     }
 
-    /// What it orders; of a cancelled one, what it did.
+    /// The lines that are not cancelled; all lines if the whole order is cancelled.
     var standing: [ListedLine] { lines.filter { isCancelled || $0.line.state != .cancelled } }
 }
 
@@ -100,7 +100,7 @@ struct OrderPage: Page {
     let cancelling: Cancelling?
     /// The kinds of its lines, which can be taken out to wait for another number.
     let kinds: [Kind]
-    /// Whether it has lines that only the change of year cancels.
+    /// Whether the order has lines that can be cancelled only through the change of year.
     let isOfYearChange: Bool
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
@@ -145,7 +145,7 @@ struct OrderLinePage: Page {
     let links: [ProfileSafety.Link]
     let action: String
     let fields: [Field]
-    /// The number of an order of another kind, to which the form adds if it is sent again.
+    /// The number of an existing order of another kind; resubmitting the form adds the line to that order.
     let joined: String?
     let cancellation: String
     let cancelling: Cancelling?
@@ -200,7 +200,7 @@ struct OrderLinePage: Page {
 }
 
 extension FieldErrors {
-    /// An error whose field the page does not show.
+    /// Returns an error message whose field is not among `fields`, so that the page can show it elsewhere.
     func withoutField(among fields: [Field]) -> String? {
         messages.filter { error in !fields.contains { $0.name == error.key } }.min { $0.key < $1.key }?.value
     }

@@ -89,7 +89,7 @@ struct OrdersPage: Page {
     }
 }
 
-/// For somebody who keeps the orders of several schools.
+/// The choice of a school, for a user who manages the orders of several.
 struct OrderSchoolsPage: Page {
     static let template = "orders/schools"
 
@@ -97,7 +97,7 @@ struct OrderSchoolsPage: Page {
     let section = "orders"
     let schools: [ProfileSafety.Link]
 
-    /// Whoever has one school is led on to it.
+    /// Returns the page of the user's schools, or a redirect if there is only one.
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let schools = try await database.read { try Directory.schools(of: visit.viewer, .keepOrders, in: $0) }
             .map { ProfileSafety.Link(title: $0.name, address: Routes.address("/identity/schools/{school}/orders", $0.id)) }
@@ -125,7 +125,7 @@ struct WaitingLinesPage: Page {
     let linesWrong: String?
     let number: Field
     let signed: Field
-    /// The number of an order of another kind, to which the form adds if it is sent again.
+    /// The number of an existing order of another kind; resubmitting the form adds the lines to that order.
     let joined: String?
     let reason: Field?
     let nothing: StateBlock

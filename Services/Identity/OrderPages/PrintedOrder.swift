@@ -53,7 +53,7 @@ extension StoredOrder {
         }
     }
 
-    /// Class by class. A column that is empty for everybody is left out.
+    /// Returns the table of the lines' pupils, sorted by class and name, without columns that are entirely empty.
     private static func table(_ lines: [ListedLine], of kind: OrderKind, _ visit: Visit) -> DataTable {
         let lines = lines.sorted { left, right in
             if let one = left.from ?? left.to, let other = right.from ?? right.to, one != other { return one < other }

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Moves pupils as their lines say, from each line's own day. Lines that do not lie ahead any more are passed over.
+/// Carries out order lines, moving each pupil as of the line's day. Lines that are no longer pending are skipped.
 struct CarryOutLines: Sendable {
     let lines: [UUID]
     let now: Date
@@ -25,7 +25,7 @@ struct CarryOutLines: Sendable {
 struct CancelLines: Sendable {
     let lines: [UUID]
     let now: Date
-    /// Only the paper was wrong: the movements stay, and wait for another number.
+    /// Whether the pupils stay where they are, because only the document was wrong; the lines await a new number.
     var keepsPlaces: Bool = false
 
     /// - Returns: the lines whose movement stays, because it was asked for or the pupil has moved again since.
@@ -54,7 +54,7 @@ struct CancelLines: Sendable {
     }
 }
 
-/// Carries out the orders whose day has come at their school. Those of a change of year are its own business.
+/// The scheduled job that carries out order lines whose day has come, except those of a change of year.
 struct DueOrders: RepeatedWork {
     static let name = "due orders"
     let database: Database

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Somebody at a school changes the orders that are there. Every identifier is looked for at that school only.
+/// Numbers, corrects and cancels a school's existing orders. Every ID is looked up in that school only.
 struct ChangeOrders: Sendable {
     let schoolID: UUID
     let by: UUID
@@ -62,13 +62,13 @@ struct ChangeOrders: Sendable {
         try note(.orderCorrected, count: lines.count, in: tx)
     }
 
-    /// What a line's own form says. Nil leaves what is stored.
+    /// The corrections to one order line; a nil value keeps the stored one.
     struct Correction: Sendable {
         var day: Day?
         var reason: LeavingReason?
-        /// An empty text takes it away.
+        /// The school or place that the pupil comes from or goes to; an empty string clears it.
         var elsewhere: String?
-        /// For a line that waits.
+        /// The order's number and date, for a line that has no order yet.
         var paper: SignedPaper?
     }
 
@@ -98,9 +98,9 @@ struct ChangeOrders: Sendable {
         try note(.orderCorrected, count: 1, in: tx)
     }
 
-    /// Cancels lines, but for those of a change of year. The condition speaks of `l`.
+    /// Cancels the matching lines, except those of a change of year. `condition` refers to the line as `l`.
     ///
-    /// - Throws: ``OrderRefused/ofYearChange`` where there are no others.
+    /// - Throws: ``OrderRefused/ofYearChange`` if only such lines match.
     func cancel(where condition: SQL, keepingPlaces: Bool, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let lines = try OrderLine.all(where: "l.school_id = \(schoolID) and l.state <> 'cancelled' and \(condition)", in: tx)
         guard !lines.isEmpty else { return }
@@ -133,7 +133,7 @@ struct ChangeOrders: Sendable {
         try tx.rows("select id from order_line where id = any(\(ids)) and school_id = \(schoolID)", as: UUID.self)
     }
 
-    /// It names no pupil: the school to which he has gone since would read it too.
+    /// Writes an audit line that names no pupil, since a school that the pupil later joins would read it too.
     private func note(_ action: AuditAction, count: Int, in tx: borrowing Transaction) throws {
         try Audit.note(action, by: by, school: schoolID, detail: ["count": "\(count)"], at: now, in: tx)
     }

@@ -15,12 +15,12 @@ struct IssueOrder: Sendable {
     var elsewhere: String?
     var council: SignedPaper?
     var isConditional: Bool = false
-    /// Nil where the number is not known yet: the lines wait for it.
+    /// The order's number and date; nil if not known yet, and the lines then wait for a number.
     var paper: SignedPaper?
     let by: UUID
     let now: Date
     let today: Day
-    /// Whether it may be added to an order of another kind.
+    /// Whether the lines may be added to an existing order of another kind.
     var mayJoin: Bool = false
 
     /// - Returns: its lines. An order that is sent again finds them and changes nothing.
@@ -105,9 +105,9 @@ extension OrderLine {
 }
 
 extension PupilHistory {
-    /// Why a new line cannot be written about him; nil when it can.
+    /// Returns why a new line about this pupil is refused, or nil if it is allowed.
     ///
-    /// - Parameter grades: of the school's open classes.
+    /// - Parameter grades: the grade of each open class of the school.
     func refusal(of line: OrderLine, grades: [UUID: Int]) -> OrderRefused? {
         guard place.schoolID == line.schoolID, !place.isErased else { return .notAtSchool }
         guard place.hasLeft == (line.kind == .enrolment) else { return place.hasLeft ? .notAtSchool : .atSchoolAlready }
@@ -120,7 +120,7 @@ extension PupilHistory {
         return isTooEarly(line.effectiveOn) ? .beforeLastMovement : nil
     }
 
-    /// Gives a line another day, and the pupil's stays with it. With a day to come he is back where he was until then.
+    /// Changes a line's effective day, and the pupil's stays with it. A future day puts the pupil back until then.
     ///
     /// - Throws: ``OrderRefused``.
     mutating func redate(_ id: UUID, to day: Day, today: Day, open: Set<UUID>) throws {
@@ -139,7 +139,7 @@ extension PupilHistory {
         line.changeID == nil && (line.state == .ahead || canUndo(line, open: open) || formerStay(endedBy: line) != nil)
     }
 
-    /// The past stay that a line has ended, where the pupil went on to another school.
+    /// Returns the index of the past stay that a line ended, if the pupil then went on to another school.
     private func formerStay(endedBy line: OrderLine) -> Int? {
         guard line.state == .done, line.kind.endsStudies, !place.isErased,
             let stay = place.past.firstIndex(where: { $0.schoolID == line.schoolID && $0.until + 1 == line.effectiveOn })
@@ -147,7 +147,7 @@ extension PupilHistory {
         return (place.past.dropFirst(stay + 1).first?.schoolID ?? place.schoolID) == line.schoolID ? nil : stay
     }
 
-    /// Each school owns its days: the former one moves the end of its stay, and the next one's first day stands.
+    /// Moves the end of a stay at the former school, leaving the first day at the next school unchanged.
     private mutating func end(_ stay: Int, by index: Int, before day: Day) throws {
         let old = place.past[stay]
         let line = lines[index]

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A line with the names that a reader needs.
+/// An order line with the pupil's name, the class names and the order's number, ready for display.
 struct ListedLine: Sendable {
     let line: OrderLine
     let name: PersonName
@@ -14,7 +14,9 @@ struct ListedLine: Sendable {
     let order: SignedPaper?
     let fileNumber: String?
 
-    /// The lines of one school, by day and name. The condition speaks of `l`, and of the pupil as `p`.
+    /// Returns a school's lines, sorted by day and name.
+    ///
+    /// `condition` may refer to the line as `l` and to the pupil as `p`.
     static func all(of school: UUID, where condition: SQL, in tx: borrowing Transaction) throws -> [ListedLine] {
         try tx.records(
             """
@@ -52,7 +54,7 @@ struct LineRow: Encodable, Sendable {
     /// Reason, other school, order.
     let detail: String?
     let tag: Tag?
-    /// A leaver's papers in Journal.
+    /// The URL of a leaving pupil's documents in Journal.
     let papers: String?
     let isTicked: Bool
 
@@ -83,7 +85,7 @@ struct LineRow: Encodable, Sendable {
 }
 
 extension Visit {
-    /// With its year.
+    /// Formats a date with its year.
     func fullDate(_ day: Day) -> String { format.date(day, thisYear: 0) }
 
     /// «Приказ № 114-у от 12 октября 2026».

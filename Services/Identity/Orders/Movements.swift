@@ -4,14 +4,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Leaves a line for every change of place that is made without an order: by a list, a page or a transfer.
+/// Records an order line for each pupil whom an import, a form or a transfer moves without an order.
 ///
-/// It is made before the change and compares afterwards, so it sees the days as they were finally stored.
+/// Create it before the change and call `note` afterwards, so that it sees the days as they were finally stored.
 struct Movements: Sendable {
     private let pupils: [UUID]
     private let before: PupilHistories
 
-    /// Locks those of the pupils who have a place already.
+    /// Locks the pupils that already exist and remembers their histories.
     init(of pupils: [UUID], in tx: borrowing Transaction) throws {
         self.pupils = pupils
         before = try PupilHistories(of: pupils, in: tx)
@@ -37,9 +37,9 @@ struct Movements: Sendable {
 }
 
 extension PupilHistory {
-    /// Makes the lines say how the pupil came to a place that was given to him without an order.
+    /// Adds or adjusts lines so that they account for a new place that the pupil got without an order.
     ///
-    /// - Parameter schools: their names.
+    /// - Parameter schools: the schools' names by ID.
     mutating func explain(_ new: PupilPlace, today: Day, schools: [UUID: String] = [:]) {
         let old = place
         defer { place = new }
@@ -69,7 +69,7 @@ extension PupilHistory {
         add(line)
     }
 
-    /// A movement is written once: an order that lay ahead is fulfilled by it, and a slip that is put right on its day leaves nothing.
+    /// Records a movement once: it fulfils a matching pending line, cancels a same-day mistake, or is appended.
     private mutating func add(_ line: OrderLine) {
         let isOrdered: (OrderLine) -> Bool = {
             $0.state == .ahead && $0.changeID == nil && $0.schoolID == line.schoolID && $0.toClassID == line.toClassID
@@ -87,7 +87,7 @@ extension PupilHistory {
         }
     }
 
-    /// His first day in the class was corrected.
+    /// Adjusts the lines after the pupil's first day in the class was corrected.
     private mutating func correctDays(to new: PupilPlace) {
         guard new.since != place.since else { return }
         let own = lines.indices.filter { lines[$0].state == .done && lines[$0].schoolID == new.schoolID }
@@ -118,7 +118,7 @@ extension PupilHistory {
         }
     }
 
-    /// Where a new first day has moved the end of the class before, the lines that took him out of it move too.
+    /// Redates the lines that ended the previous stay, if a new first day has moved the end of that stay.
     private mutating func shiftLastLeaving(to new: PupilPlace) {
         guard let was = place.past.last, let now = new.past.first(where: { $0.classID == was.classID && $0.from == was.from }) else {
             return
@@ -130,7 +130,7 @@ extension PupilHistory {
 }
 
 extension OrderLine {
-    /// Whether it only waits for a number, and `next` takes the pupil back before a day has passed.
+    /// Whether this line has no order yet and `next` reverses it on the same day.
     fileprivate func isSlip(before next: OrderLine) -> Bool {
         orderID == nil && changeID == nil && !isTransfer && !next.isTransfer && schoolID == next.schoolID && effectiveOn == next.effectiveOn
             && fromClassID != nil && fromClassID == next.toClassID

@@ -6,7 +6,7 @@ import Postgres
 /// One movement of one pupil, as it stands in an order or waits for one (MV-3).
 struct OrderLine: Sendable, Equatable {
     enum State: String, Sendable {
-        /// Its day has not come.
+        /// The line's effective day has not come yet.
         case ahead
         case done
         case cancelled
@@ -28,7 +28,7 @@ struct OrderLine: Sendable, Equatable {
     let schoolID: UUID
     let personID: UUID
     var kind: OrderKind
-    /// His first day in the new class, or away.
+    /// The pupil's first day in the new class, or first day away.
     var effectiveOn: Day
     var fromClassID: UUID?
     var toClassID: UUID?
@@ -38,14 +38,14 @@ struct OrderLine: Sendable, Equatable {
     var year: Int?
     var council: SignedPaper?
     var isConditional: Bool = false
-    /// The change of year that carries it out and cancels it.
+    /// The ID of the change of year that owns this line and alone carries it out or cancels it.
     var changeID: UUID?
-    /// Nil while it waits for its order's number.
+    /// The line's order; nil while the line waits for an order number.
     var orderID: UUID?
-    /// Half of a move between two schools.
+    /// Whether the line is one half of a transfer between two schools.
     var isTransfer: Bool = false
     var state: State = .ahead
-    /// Puts the movements of one day in order; the database sets it.
+    /// When the line was carried out, which orders the movements of one day; set by the database.
     var doneAt: Date?
 
     var isLive: Bool { state == .ahead || state == .done }
@@ -55,7 +55,7 @@ struct OrderLine: Sendable, Equatable {
         try all(where: "l.change_id = \(change) and l.state in ('ahead', 'done')", in: tx)
     }
 
-    /// In the order in which they happen. The condition speaks of `l`.
+    /// Returns the matching lines in chronological order. `condition` refers to the line as `l`.
     static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [OrderLine] {
         try tx.records(
             """
@@ -91,7 +91,7 @@ extension OrderKind {
     /// Whether the pupil is not at the school afterwards.
     var endsStudies: Bool { self == .leaving || self == .graduation }
 
-    /// Whether a council decides it about a school year.
+    /// Whether this kind of order records the teachers' council's decision about a school year.
     var concludesYear: Bool { self == .promotion || self == .repeating || self == .graduation }
 
     /// English; the catalogue has the Russian.

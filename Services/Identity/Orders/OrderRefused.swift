@@ -1,6 +1,6 @@
 import Web
 
-/// Why an order or a change of one was not taken.
+/// Why an order, or a change to one, was refused.
 enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
     case numberTaken
     case numberOfAnother
@@ -21,7 +21,7 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
     case ofYearChange
     case fileNumberTaken
 
-    /// The field beside which it is said.
+    /// The name of the form field beside which the error is shown.
     var field: String {
         switch self {
         case .numberTaken, .numberOfAnother, .numberOfOtherKind: "order"
@@ -61,6 +61,6 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
 }
 
 extension FieldErrors {
-    /// What an order's command refused, beside its field.
+    /// Creates the error that shows an order's refusal beside its form field.
     init(_ refused: OrderRefused, _ visit: Visit) { self.init([refused.field: visit.tr(refused.text)]) }
 }

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Stores orders and their lines, and tells the others of every line that changes.
+/// Stores orders and their lines, and publishes every line that changes.
 enum Orders {
     /// The school's order of this number and date, made if there is none.
     ///
@@ -20,7 +20,10 @@ enum Orders {
         return id
     }
 
-    /// Schools begin their numbers anew with the calendar year or with the school year, so a number is taken within the half of a year.
+    /// Finds an order by number and date.
+    ///
+    /// A number is unique within a half-year, since schools restart their numbering with the calendar year or the
+    /// school year.
     ///
     /// - Returns: the order of this number and date, other than `besides`.
     /// - Throws: ``OrderRefused/numberTaken`` where the number has another date.
@@ -39,7 +42,7 @@ enum Orders {
         return nil
     }
 
-    /// A slip in a number must not put first-graders into the graduates' order unasked.
+    /// Checks that lines of these kinds fit the order, so that a mistyped number does not add them to another.
     ///
     /// - Throws: ``OrderRefused/numberOfOtherKind`` where the order has lines, and none of these kinds.
     static func checkKinds(of order: UUID, against kinds: [OrderKind], in tx: borrowing Transaction) throws {
@@ -93,14 +96,16 @@ enum Orders {
         try outbox.publish(facts(where: "l.id = any(\(ids))", limit: ids.count, in: tx), in: tx)
     }
 
-    /// Publishes lines once more, whose order's or personal file's number has changed. The condition speaks of `l`.
+    /// Republishes lines after their order's or personal file's number changed. `condition` refers to the line as `l`.
     static func repeatLines(where condition: SQL, _ outbox: Outbox, in tx: borrowing Transaction) throws {
         let ids = try tx.rows("update order_line l set version = version + 1 where \(condition) returning l.id", as: UUID.self)
         guard !ids.isEmpty else { return }
         try outbox.publish(facts(where: "l.id = any(\(ids))", limit: ids.count, in: tx), in: tx)
     }
 
-    /// The movements of somebody who is erased stay for the reports, without what they say about him. What lay ahead is cancelled.
+    /// Erases a person's address, reasons and other schools from the book and the lines, and cancels pending lines.
+    ///
+    /// The movements themselves stay for the reports.
     static func forget(_ person: UUID, _ outbox: Outbox, in tx: borrowing Transaction) throws {
         try tx.execute("update book_entry set address = null where person_id = \(person)")
         let lines = try OrderLine.all(where: "l.person_id = \(person)", in: tx).map { line in
@@ -112,7 +117,7 @@ enum Orders {
         try write(lines, outbox, in: tx)
     }
 
-    /// For a republication.
+    /// Returns one page of the events of all lines, for republishing.
     static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [PupilOrderChanged] {
         try facts(where: "l.id > \(after ?? UUID.least)", limit: limit, in: tx)
     }

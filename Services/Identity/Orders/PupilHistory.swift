@@ -7,7 +7,7 @@ import Postgres
 /// A pupil's place with the lines that explain it. The rules of orders are its methods, and touch no database.
 struct PupilHistory: Sendable, Equatable {
     var place: PupilPlace
-    /// Of every school; those that are done stand in the order in which they happened.
+    /// The pupil's lines at all schools; those carried out are in chronological order.
     var lines: [OrderLine] = []
 
     var lastDone: Int? { lines.lastIndex { $0.state == .done } }
@@ -33,7 +33,7 @@ struct PupilHistory: Sendable, Equatable {
         lines.append(line)
     }
 
-    /// Whether the pupil can be put back where he was before a line: it is his last, and nobody else has a say.
+    /// Whether a line can be undone: it is the pupil's last, is no transfer, and the former class is still open.
     func canUndo(_ line: OrderLine, open: Set<UUID>) -> Bool {
         guard let lastDone, lines[lastDone].id == line.id, !line.isTransfer, !place.isErased, place.schoolID == line.schoolID else {
             return false
@@ -80,7 +80,7 @@ struct PupilHistories: Sendable {
         changed = stored
     }
 
-    /// Of the pupils of these lines.
+    /// Reads the histories of the pupils whom these lines concern.
     init(ofLines lines: [UUID], locking: Bool = true, in tx: borrowing Transaction) throws {
         let pupils = try tx.rows("select distinct person_id from order_line where id = any(\(lines))", as: UUID.self)
         try self.init(of: pupils, locking: locking, in: tx)
@@ -107,7 +107,7 @@ struct PupilHistories: Sendable {
         try Orders.write(changedLines, outbox, in: tx)
     }
 
-    /// Gives those who learn at a school a number in its alphabetical book, unless they have one.
+    /// Gives each present pupil a number in the school's alphabetical book, unless the pupil has one.
     static func enterInBook(_ places: [PupilPlace], in tx: borrowing Transaction) throws {
         let present = places.filter { !$0.hasLeft }
         guard !present.isEmpty else { return }

@@ -4,24 +4,24 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Where a pupil is and was, as a value that can be moved on any day.
+/// A pupil's present school and class with all past stays, as a value on which moves are computed.
 struct PupilPlace: Sendable, Equatable {
     let personID: UUID
     var schoolID: UUID
-    /// The last one of somebody who has left; nil for a newcomer before his first day.
+    /// The pupil's class, or the last class after leaving; nil for a newcomer before the first day.
     var classID: UUID?
     var since: Day?
     var hasLeft: Bool
-    /// Oldest first.
+    /// The pupil's earlier stays in classes, oldest first.
     var past: [PastClass] = []
     var isErased: Bool = false
 
-    /// The day of his last movement: no other can take effect before it.
+    /// The day of the pupil's last movement; no new movement can take effect before it.
     var lastMovement: Day? { [since, past.last.map { $0.until + 1 }].compactMap(\.self).max() }
 
     func isIn(_ schoolClass: UUID?) -> Bool { !hasLeft && classID == schoolClass }
 
-    /// With `day` as his first day away. A class that is left on the day of entering it leaves no stay.
+    /// Returns the place after leaving, with `day` as the first day away. Leaving on the day of entry records no stay.
     func leaving(on day: Day) -> PupilPlace {
         guard !hasLeft else { return self }
         var place = self
@@ -31,7 +31,7 @@ struct PupilPlace: Sendable, Equatable {
         return place
     }
 
-    /// With `day` as his first day in the class. Who returns without a day's gap was never away.
+    /// Returns the place after entering a class on `day`. Returning without a day's gap continues the previous stay.
     func entering(_ schoolClass: UUID?, on day: Day) -> PupilPlace {
         guard !isIn(schoolClass) else { return self }
         let day = max(day, lastMovement ?? day)
@@ -44,12 +44,12 @@ struct PupilPlace: Sendable, Equatable {
         return place
     }
 
-    /// After a line is carried out.
+    /// Returns the place after `line` is carried out.
     func following(_ line: OrderLine) -> PupilPlace {
         line.kind.endsStudies ? leaving(on: line.effectiveOn) : entering(line.toClassID, on: line.effectiveOn)
     }
 
-    /// As if his last line had never been carried out.
+    /// Returns the place as if `line`, the pupil's last, had never been carried out.
     func without(_ line: OrderLine) -> PupilPlace {
         guard line.kind == .enrolment else { return entering(line.fromClassID, on: line.effectiveOn) }
         var place = leaving(on: line.effectiveOn)
@@ -59,7 +59,9 @@ struct PupilPlace: Sendable, Equatable {
 }
 
 extension PupilPlace {
-    /// - Parameter locking: for whoever will change them or their lines.
+    /// Reads the pupils' places.
+    ///
+    /// - Parameter locking: whether to lock the pupils, for a caller that will change them or their lines.
     static func of(_ pupils: [UUID], locking: Bool, in tx: borrowing Transaction) throws -> [PupilPlace] {
         guard !pupils.isEmpty else { return [] }
         // By itself, so that the next statement sees the stays that a transaction before this one has left.

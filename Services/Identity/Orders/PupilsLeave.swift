@@ -7,7 +7,7 @@ import Postgres
 /// Pupils leave the school: they sign in no more, and their sessions end. Their families go on reading what was and get back what is left
 /// on the accounts (BY-04).
 struct PupilsLeave: Sendable {
-    /// Who says so: it decides whether the lists may bring them back.
+    /// What reported the leaving, which decides whether an imported list may re-admit the pupils.
     enum Source: String, Sendable {
         case roster, page
     }
@@ -16,7 +16,7 @@ struct PupilsLeave: Sendable {
     let source: Source
     let now: Date
 
-    /// - Returns: who has left by this; whoever had left before is not among them.
+    /// Marks the pupils as having left, and returns those who had not left already.
     func run(_ touched: inout TouchedPeople, _ outbox: Outbox, in transaction: borrowing Transaction) throws -> [UUID] {
         let left = try transaction.rows(
             "update pupil set ended = true, version = version + 1 where person_id = any(\(pupils)) and not ended returning person_id",
@@ -39,7 +39,7 @@ struct DismissPupil: Sendable {
     let personID: UUID
     let by: UUID
     let now: Date
-    /// His first day away, where that was before today.
+    /// The pupil's first day away, if earlier than today.
     var earlierDay: Day?
 
     /// - Throws: ``EntryRefused``: the day may be before he came.
@@ -60,7 +60,7 @@ struct DismissPupil: Sendable {
     }
 }
 
-/// A pupil who left comes back into the class in which he was.
+/// Re-admits a pupil who has left into the pupil's former class.
 struct TakePupilBack: Sendable {
     let personID: UUID
     let schoolID: UUID

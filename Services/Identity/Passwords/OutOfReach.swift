@@ -2,15 +2,15 @@ import Events
 import Foundation
 import Postgres
 
-/// Why somebody may not open another way into a person's account. Whoever may could become its owner.
+/// Why a user may not reset or add a way of signing in to a person's account, which would let them take it over.
 enum OutOfReach: Sendable {
     case notHisCurator
-    /// The person has to do with a school of which he is not the curator.
+    /// The person also belongs to a school where the user is not a curator.
     case shared
-    /// The person is an operator, or holds a role that he could not give.
+    /// The person is an operator, or holds a role that the user could not give.
     case above
 
-    /// - Returns: nil when he may.
+    /// Returns why `helper` may not change how the person signs in, or nil if it is allowed.
     static func of(_ personID: UUID, for helper: UUID, in transaction: borrowing Transaction) throws -> OutOfReach? {
         let curated = try SchoolsOf.keeper(helper, [.curator], in: transaction)
         guard try SchoolsOf.person(personID, in: transaction).contains(where: curated.contains) else { return .notHisCurator }

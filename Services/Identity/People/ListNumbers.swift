@@ -4,7 +4,7 @@ import Postgres
 
 /// The numbers by which each school's lists name people. A number means somebody within one school only.
 enum ListNumbers {
-    /// What a number that somebody else has at the school violates.
+    /// The name of the database constraint that a duplicate number within a school violates.
     static let constraint = "list_number_once"
 
     /// In SQL, whether the number `n` only stands in until a list of the school brings its own.
@@ -52,14 +52,14 @@ enum ListNumbers {
             """)
     }
 
-    /// Frees the numbers that people have at a school: they get made ones.
+    /// Frees these people's numbers at a school by giving them generated ones.
     static func free(of people: [UUID], at school: UUID, in tx: borrowing Transaction) throws {
         var made: [(person: UUID, number: String)] = []
         for person in people { made.append((person, try MadeNumber.next(in: tx))) }
         try give(made, at: school, in: tx)
     }
 
-    /// The school whose number of a person an office sees and corrects.
+    /// Returns the person's school where `keeper` is curator or secretary, and so may correct the list number.
     static func school(of person: UUID, keptBy keeper: UUID, in tx: borrowing Transaction) throws -> UUID? {
         let kept = try SchoolsOf.keeper(keeper, [.curator, .secretary], in: tx)
         return try SchoolsOf.person(person, in: tx).first(where: kept.contains)

@@ -1,8 +1,8 @@
 import Postgres
 
-/// A number for somebody whom the school's lists do not name, or name without one: importers name people by numbers, so everybody has one.
+/// Generates list numbers for people who have none, since importers identify everybody by number.
 ///
-/// `0-1001`: no program that makes lists writes so, and no spreadsheet takes it for a number or a day.
+/// The format is `0-1001`: no program that makes lists writes it, and no spreadsheet takes it for a number or a date.
 enum MadeNumber {
     /// What such numbers begin with.
     static let beginning = "0-"

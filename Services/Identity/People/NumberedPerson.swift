@@ -4,7 +4,7 @@ import Postgres
 /// Somebody whom an operator's command names by a number.
 struct NumberedPerson: Sendable {
     let number: String
-    /// Its code or name; needed only where several schools have the number.
+    /// The school's code or name; needed only if several schools use the number.
     var school: String?
 
     struct Ambiguous: Error, Equatable, CustomStringConvertible {

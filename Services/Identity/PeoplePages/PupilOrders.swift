@@ -4,12 +4,12 @@ import Postgres
 import Web
 
 extension Visit {
-    /// The form of an order about one pupil.
+    /// Returns the URL of the form for a new order about one pupil.
     func newOrder(_ kind: OrderKind, about pupil: UUID, at school: UUID) -> String {
         Routes.address("/identity/schools/{school}/orders/new", school, query: ["kind": kind.rawValue, "pupil": pupil])
     }
 
-    /// The two things that happen to a pupil in the course of a year.
+    /// Returns the links that move a pupil to another class or withdraw the pupil from the school.
     func movements(of pupil: UUID, at school: UUID) -> [ProfileSafety.Link] {
         [
             .init(title: tr("Move into another class"), address: newOrder(.otherClass, about: pupil, at: school)),
@@ -18,7 +18,7 @@ extension Visit {
     }
 }
 
-/// What a pupil's own page says of orders: the movements that are still open, and the ways to a new one.
+/// The orders section of a pupil's page: pending or unnumbered lines, and links to new orders.
 struct PupilOrders: Encodable, Sendable {
     let acts: [ProfileSafety.Link]
     let lines: [LineRow]

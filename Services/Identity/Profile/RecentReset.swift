@@ -9,7 +9,7 @@ struct RecentReset: Sendable {
 
     let isOfPassword: Bool
     let at: Date
-    /// Nil for the operator at the command line.
+    /// Who made the reset; nil for the operator at the command line.
     let by: PersonName?
 
     static func all(of personID: UUID, now: Date, in transaction: borrowing Transaction) throws -> [RecentReset] {

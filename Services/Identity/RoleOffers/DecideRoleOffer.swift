@@ -11,7 +11,9 @@ struct AnswerRoleOffer: Sendable {
     let accepts: Bool
     let now: Date
 
-    /// - Returns: false where it was withdrawn or has run out, its class is closed, or whoever made it may give this role no more.
+    /// Applies the answer to the offer.
+    ///
+    /// - Returns: false if the offer was withdrawn or expired, its class is closed, or its author lost the right.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
         // The person before the offer, in the order of `GiveRole`.
         try transaction.execute("select from person where id = \(personID) for update")
@@ -34,7 +36,7 @@ struct AnswerRoleOffer: Sendable {
     }
 }
 
-/// Somebody who could give the role takes its offer back.
+/// Withdraws a role offer on behalf of a user who could give that role.
 struct WithdrawRoleOffer: Sendable {
     let id: UUID
     let school: UUID

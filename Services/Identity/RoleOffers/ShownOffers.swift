@@ -20,7 +20,7 @@ struct ReceivedOffer: Encodable, Sendable {
 struct SentOffer: Encodable, Sendable {
     let knownAs: String
     let terms: String
-    /// Nil where the role stands above the reader's.
+    /// The dialog that withdraws the offer; nil if the user could not give this role.
     let withdrawal: Confirmation?
 
     init(_ visit: Visit, _ offer: RoleOffer, givable: [Role]) {

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom a number means when a role is given by it: the school's own person, or else an adult of another school.
+/// Finds the person to appoint by list number: one of the school's own people, or an adult of another school.
 struct FindAppointee: Sendable {
     let number: String
     /// The code or name of the school whose number it is, or a part of its name. Empty means the school that gives the role;
@@ -28,7 +28,7 @@ struct FindAppointee: Sendable {
         return (person, named?.name)
     }
 
-    /// Whole words and numbers count, signs do not: «школа 5» is «Школа № 5» and never «Школа № 57».
+    /// Finds the school that `from` names, by whole words: «школа 5» matches «Школа № 5» but not «Школа № 57».
     private func namedSchool(in transaction: borrowing Transaction) throws -> (id: UUID, name: String)? {
         guard let from, !from.isEmpty else { return nil }
         let name = Self.words("name")

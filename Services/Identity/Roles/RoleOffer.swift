@@ -13,7 +13,7 @@ struct RoleOffer: Sendable {
     let role: Role
     let className: ClassName?
     let subject: String?
-    /// All that the offering school is shown of the person.
+    /// The only description of the person that the offering school is shown.
     let knownAs: String
     let offeredBy: UUID
     let expiresAt: Date
@@ -41,7 +41,9 @@ struct RoleOffer: Sendable {
         }.compactMap(\.self)
     }
 
-    /// Whether a person belongs elsewhere: by his present ties, or by his past ones if he has none.
+    /// Returns whether a role must be offered rather than given, because the person belongs only to other schools.
+    ///
+    /// Present roles and children decide, or past ones if there are none.
     static func isNeeded(for personID: UUID, at school: UUID, in transaction: borrowing Transaction) throws -> Bool {
         var schools = try SchoolsOf.person(personID, in: transaction)
         if schools.isEmpty {
@@ -54,7 +56,7 @@ struct RoleOffer: Sendable {
         return !schools.isEmpty && !schools.contains(school)
     }
 
-    /// The same offer again only runs longer.
+    /// Stores an offer of the role; repeating an offer extends its expiry.
     static func make(_ given: GiveRole, classID: UUID?, subject: String?, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """

@@ -8,7 +8,7 @@ enum AdultColumns: String, CaseIterable, Sendable {
     enum Field: String, CaseIterable, Sendable {
         case name, surname, given = "given_name", patronymic, gender, phone, email, relation, number
 
-        /// Its titles before they say whose it is.
+        /// The column titles for this field, without the word that names the adult.
         var words: [String] {
             switch self {
             case .name: ["ФИО", "Фамилия, имя, отчество", "Фамилия, имя"]
@@ -46,15 +46,15 @@ enum AdultColumns: String, CaseIterable, Sendable {
         }
     }
 
-    /// What the adult is to the child where no cell says it.
+    /// The adult's relation to the child when the row has no cell for it.
     var relation: String { self == .parent || self == .parent2 ? "" : names.nominative[0] }
 
     func key(_ field: Field) -> String { "\(rawValue)_\(field.rawValue)" }
 
-    /// The keys of which any says that a list names this adult.
+    /// The keys of the name columns; a list that has any of them includes this adult.
     var nameKeys: [String] { [key(.name), key(.surname)] }
 
-    /// A list needs the name of one adult, whichever it is.
+    /// The adult's columns. One adult's name is required, and any adult's name column satisfies that.
     var columns: [TableKind.Column] {
         let required = Self.parent.key(.name)
         let names = names

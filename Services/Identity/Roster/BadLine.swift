@@ -1,14 +1,14 @@
 import Tables
 
-/// A line of the roster that was not taken, and why.
+/// A line of an imported list that was refused, with the reason.
 struct BadLine: Error, Equatable, Codable, Sendable, CustomStringConvertible {
     let file: String
     let line: Int
     let why: Sentence
-    /// The column in which it stands, as the file calls it, with what is there; nil where the whole line is meant.
+    /// The faulty column's title in the file, with its cell in `value`; nil if the whole line is at fault.
     var column: String?
     var value: String?
-    /// Whom it is about, where that is not the first person of its row.
+    /// The name of the person whom the refusal concerns, if not the row's first person.
     var subject: String?
 
     init(file: String, line: Int, why: Sentence, column: String? = nil, value: String? = nil) {
@@ -45,7 +45,7 @@ struct BadLine: Error, Equatable, Codable, Sendable, CustomStringConvertible {
 /// What a line may be refused for; the file and the line number are added by whoever reads the file.
 struct LineRefused: Error, Equatable {
     let why: Sentence
-    /// By its key.
+    /// The key of the faulty column, if any.
     let column: String?
 
     init(_ text: String, _ values: String..., at column: String? = nil) { self.init(Sentence(text, all: values), at: column) }

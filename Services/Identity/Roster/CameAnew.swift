@@ -1,8 +1,8 @@
 import Postgres
 
-/// Pupils who have left and are there again under another number: a spreadsheet has changed the numbers of a complete list, most likely.
+/// A pupil who has left and reappeared under another number, probably because a spreadsheet altered the numbers.
 ///
-/// A page asks whether they are the same before it does anything; a command goes on and warns.
+/// An import on a page first asks whether they are the same person; the command line goes on and warns.
 struct CameAnew: Sendable, Equatable {
     let name: String
     let before: String
@@ -21,7 +21,7 @@ struct CameAnew: Sendable, Equatable {
         ).map { name, before, now in CameAnew(name: name, before: before, now: now) }
     }
 
-    /// - Returns: nil where there is nobody to warn of.
+    /// Returns the command line's warning about these pupils; nil if there are none.
     static func warning(_ all: [CameAnew]) -> String? {
         guard !all.isEmpty else { return nil }
         let some = all.prefix(5).map { "\($0.name) (\($0.before), now \($0.now))" }.joined(separator: ", ")

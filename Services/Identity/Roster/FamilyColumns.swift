@@ -2,27 +2,28 @@ import Kernel
 import Lists
 import Tables
 
-/// Whose the columns are in a list that has a child and its adults in one row.
+/// Assigns each column to the child or an adult, in a list that has a child and its adults in one row.
 ///
-/// A title that names nobody, such as «Телефон», belongs to the person on its left. Where that leaves a doubt, no adult gets the column.
+/// A title that names nobody, such as «Телефон», belongs to the person on its left. Where that leaves a doubt, no adult
+/// gets the column.
 struct FamilyColumns {
     private typealias Field = AdultColumns.Field
 
-    /// The kind with the columns of this file given to their people.
+    /// The table kind, with this file's columns assigned to their people.
     let kind: TableKind
-    /// The same before the school's own answers, which are remembered where they differ from it.
+    /// ``kind`` without the school's own column choices, which are stored only where they differ from it.
     let unanswered: TableKind
     private(set) var guesses: [Sentence] = []
     private(set) var doubts: [Sentence] = []
-    /// Whether the school has said what a column of this file is in such a list.
+    /// Whether the school has chosen the meaning of any of this file's columns for a list of families.
     let isAnswered: Bool
 
-    /// By the words of a title that names nobody.
+    /// The field meant by each column title that names no person, keyed by the title's folded words.
     private static let bare: [[String]: Field] = Dictionary(
         [Field.given, .patronymic, .gender, .phone, .email, .relation].flatMap { field in field.words.map { ($0.foldedWords, field) } }
     ) { first, _ in first }
 
-    /// The keys of a list of parents in a list of families.
+    /// Maps the column keys of a list of parents to those of a list of families.
     private static let ofGuardians = [
         "pupil_name": "full_name", "full_name": "parent_name", "guardian_surname": "parent_surname", "surname": "parent_surname",
         "given_name": "parent_given_name", "patronymic": "parent_patronymic", "gender": "parent_gender", "phone": "parent_phone",
@@ -85,7 +86,7 @@ struct FamilyColumns {
 
     private static let child = Set(RosterKind.pupil.map(\.folded))
 
-    /// What the school has said of the same titles in its lists of pupils and of parents.
+    /// Returns the meanings, by title, that the school chose for columns of its lists of pupils and of parents.
     private static func saidOfOtherLists(_ file: TableFile, _ names: ColumnNames) -> [String: String] {
         let parents = names.said(of: RosterKind.guardians.table).mapValues { ofGuardians[$0] ?? $0 }
         let pupils = names.said(of: RosterKind.pupils.table).filter { !$0.value.isEmpty }

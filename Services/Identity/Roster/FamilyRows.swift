@@ -12,7 +12,7 @@ struct FamilyRows {
     private(set) var account = CellAccount()
     private let table: Table
     private let names: RowNames
-    /// By a child's school and key, its place in ``pupils``.
+    /// Each child's index in ``pupils``, keyed by school and child key.
     private var places: [[String]: Int] = [:]
 
     init(_ table: Table, today: Day) {
@@ -40,7 +40,7 @@ struct FamilyRows {
         }
     }
 
-    /// - Returns: the line that enters the child: a list may repeat it for each of its adults.
+    /// Adds the row's child once, and returns the number of its first row: a list may repeat it for each adult.
     private mutating func enterChild(of row: Table.Row, today: Day) throws -> Int {
         let child = try PupilLine(row, today: today)
         guard let first = places[[child.school, child.key]].map({ pupils[$0] }) else {
@@ -63,7 +63,7 @@ struct FamilyRows {
         return try GuardianLine.Child(row, name: name.surname.isEmpty || name.given.isEmpty ? nil : name, column: "full_name")
     }
 
-    /// An adult who cannot be read is refused alone: the child and its other adults are taken.
+    /// Reads one adult of a row. An invalid adult is refused alone; the child and the other adults are imported.
     private mutating func read(_ adult: AdultColumns, in row: Table.Row, of child: GuardianLine.Child) {
         do {
             guard let person = try adult.person(in: row) else {

@@ -1,9 +1,9 @@
 import Kernel
 
 extension Gender {
-    /// What a name says of its bearer: by the patronymic, else where the endings of surname and given name agree.
+    /// Infers the gender from the patronymic, or else from the endings of surname and given name if they agree.
     ///
-    /// A surname alone says nothing: Анна Цой is a woman and Иван Калина a man.
+    /// A surname alone is not enough: Анна Цой is a woman and Иван Калина a man.
     init?(toldBy name: PersonName) {
         if let told = name.patronymic.flatMap({ Gender(patronymic: $0) }) {
             self = told
@@ -13,7 +13,7 @@ extension Gender {
         self = told
     }
 
-    /// By what an adult is to a child.
+    /// Infers an adult's gender from the relation to the child, such as «мать».
     init?(relation: String) {
         switch relation.folded {
         case "мать", "мама", "бабушка", "тетя", "сестра", "мачеха": self = .female

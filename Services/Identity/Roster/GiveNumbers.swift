@@ -2,12 +2,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// People who were entered on a page, or came from another school, before the school's lists named them: the first list that does gives
-/// them its number, so that nobody is there twice.
+/// Gives people with provisional numbers their numbers from the first list that names them, to avoid duplicates.
+///
+/// Such people were added by hand, or came from another school.
 enum GiveNumbers {
-    /// Whom the lines of a list mean, by name and birth date; where that could be two people, nobody.
+    /// Matches lines to pupils by name and birth date, and gives them the list's numbers; ambiguous matches are
+    /// skipped.
     ///
-    /// - Returns: who has another number now.
+    /// - Returns: the IDs of the renumbered pupils.
     static func to(_ pupils: [PupilLine], at school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
         let people = pupils.map(\.person)
         let found = try give(
@@ -28,7 +30,7 @@ enum GiveNumbers {
         return found
     }
 
-    /// The same for guardians: one of this name answers for this child already.
+    /// Gives guardians the list's numbers, matching them by name among the existing guardians of the line's child.
     static func to(_ guardians: [GuardianLine], at school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
         try give(
             """
@@ -42,10 +44,11 @@ enum GiveNumbers {
             """, at: school, in: transaction)
     }
 
-    /// Staff whom a list names by a number that nobody has, and who are called as somebody entered on a page: a name alone proves nothing,
-    /// so it is asked.
+    /// Finds listed staff with an unused number and the name of a person added by hand.
     ///
-    /// - Returns: by the number in the list, the number that he has for now.
+    /// A name alone proves nothing, so the user is asked.
+    ///
+    /// - Returns: each person's present number, keyed by the number in the list.
     static func askAbout(staff: [StaffLine], at school: UUID, in transaction: borrowing Transaction) throws -> [String: String] {
         let people = staff.map(\.person)
         let found = try transaction.rows(

@@ -3,8 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// How far an import reaches that somebody makes on a page: his own school, and what he might do there by hand. The command at the server
-/// has no such limits.
+/// The limits of an import from a page: the user's own school, and what the user could do there by hand.
+///
+/// The command-line import has no such limits.
 struct ImportScope: Sendable {
     let school: UUID
     let by: UUID
@@ -17,7 +18,7 @@ struct ImportScope: Sendable {
     struct Known {
         let code: String
         let name: String
-        /// Codes and names of the others.
+        /// The codes and names of all other schools.
         let others: Set<String>
         let appointment: Appointment
         /// The roster number of the person who uploads the list.
@@ -35,8 +36,9 @@ struct ImportScope: Sendable {
                 "select number from list_number where person_id = \(by) and school_id = \(school)", as: String.self))
     }
 
-    /// Whoever decides where somebody's letters go may come by his password. So a list leaves the contacts of those whom another school
-    /// knows too, and of registered administrators whom its uploader could not appoint.
+    /// Returns the people whose contacts the import must not change, since an e-mail address can reset a password.
+    ///
+    /// They are people shared with another school, and registered administrators whom the uploader could not appoint.
     func keepingOwnContacts(among people: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
         let appointment = try Appointment.of(by, at: school, about: nil, in: transaction)
         let higher = Role.administering.filter { !appointment.reaches([$0]) }.map(\.rawValue)
@@ -48,7 +50,7 @@ struct ImportScope: Sendable {
         return try SchoolsOf.shared(people, beyond: [school], in: transaction).union(above)
     }
 
-    /// The school's numbers of those who have gone from it to another: their data are no longer this one's to change.
+    /// Returns this school's numbers of people who have moved to another school; it may no longer change their data.
     func strangers(in transaction: borrowing Transaction) throws -> Set<String> {
         Set(
             try transaction.rows(

@@ -30,7 +30,7 @@ enum JoinedPeople {
         understood.lines = kept
     }
 
-    /// What is said of guardians without numbers who share a name or a contact and stay different people.
+    /// Returns report notes about unnumbered guardians who share a name or a contact but are kept as separate people.
     static func apart(_ lines: [Roster.Line<GuardianLine>]) -> [Sentence] {
         var byName: [String: Roster.Line<GuardianLine>] = [:]
         var byContact: [String: RosterPerson] = [:]

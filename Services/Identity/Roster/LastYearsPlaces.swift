@@ -25,7 +25,9 @@ struct LastYearsPlaces: Sendable {
         classes = Dictionary(rows.map { ($0.0, ClassName(grade: $0.1, letter: $0.2)) }) { first, _ in first }
     }
 
-    /// Takes last year's lines out of a list. A refused line also keeps a complete list from ending anybody.
+    /// Refuses the lines that name a pupil's class of last year.
+    ///
+    /// A refused line also stops a complete list from removing anybody.
     func refuse(in understood: inout WhoIsMeant.Understood<PupilLine>) {
         func isStale(_ line: Roster.Line<PupilLine>) -> Bool { classes[line.content.person.number] == line.content.className }
         understood.bad += understood.lines.filter(isStale).map { line in

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The classes that a list of pupils names and the school does not have yet.
+/// Opens the classes that a list of pupils names and the school does not have yet.
 struct OpenMissingClasses: Sendable {
     let lines: [Roster.Line<PupilLine>]
 

@@ -3,9 +3,10 @@ import Kernel
 import Postgres
 import Tables
 
-/// Somebody whom a school's lists name as a parent and as staff, with one number and one name, has one account (ID-26).
+/// Gives one account to a person listed as both parent and staff under one number and name (ID-26).
 ///
-/// More people may invite parents and list their addresses than may appoint, so nothing of a parent's becomes a way into a role.
+/// More users may invite parents and list their addresses than may appoint staff, so a parent's code or address must
+/// never unlock a role.
 struct ParentsOnStaff {
     /// In SQL, whether the account `p` is one of staff.
     static let condition: SQL = "(p.kind = 'staff' or exists (select from role_held h where h.person_id = p.id and not h.ended))"
@@ -18,14 +19,14 @@ struct ParentsOnStaff {
         Set(try tx.rows("select p.id from person p where p.id = any(\(ids)) and \(condition)", as: UUID.self))
     }
 
-    /// What the report of a list says of each.
+    /// Returns the import report's note about such a person.
     static func note(_ name: PersonName) -> Sentence {
         Sentence(
             "%@ is a parent and works at the school, and has one account for both. Contacts come from the list of staff.",
             name.full)
     }
 
-    /// By number, the people of one kind whom all lines with that number call by their names.
+    /// Returns the IDs, by number, of the people of one kind whose names agree with every line that has their number.
     func named(by claims: [NumberClaim], kind: String, in tx: borrowing Transaction) throws -> [String: UUID] {
         let claims = Dictionary(grouping: claims, by: \.person.number)
         let owners = try tx.records(
@@ -38,8 +39,9 @@ struct ParentsOnStaff {
         return Dictionary(uniqueKeysWithValues: agreeing.map { ($0.number, $0.id) })
     }
 
-    /// Those of these parents to whom a list may give roles: they work here already, or their account is this school's alone and nobody
-    /// can enter it yet.
+    /// Returns the parents to whom a list may give roles.
+    ///
+    /// They work here already, or their account belongs only to this school and nobody can sign in to it yet.
     func employable(_ parents: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
         guard !parents.isEmpty else { return [] }
         let shared = try SchoolsOf.shared(parents, beyond: [school], in: tx)
@@ -53,7 +55,9 @@ struct ParentsOnStaff {
                 """, as: UUID.self))
     }
 
-    /// A line of staff that gives an address and no phone leaves a parent the phone by which the class teacher reaches her.
+    /// Returns the contacts with a parent's listed phone kept where a staff line gives only an e-mail address.
+    ///
+    /// The class teacher needs that phone.
     static func keepingPhones(
         _ entries: [(person: UUID, contact: RosterContact)], in tx: borrowing Transaction
     ) throws -> [(person: UUID, contact: RosterContact)] {

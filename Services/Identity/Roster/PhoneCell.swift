@@ -26,7 +26,7 @@ struct PhoneCell {
 }
 
 extension CellAccount {
-    /// Names the phone numbers that stand behind the first of their cell.
+    /// Reports as skipped every phone number after the first in a cell.
     mutating func noteFurtherPhones(in table: Table) {
         let keys: [String] = ["phone"] + AdultColumns.allCases.map { $0.key(.phone) }
         let why = Sentence("Only the first phone number of a cell is stored.")

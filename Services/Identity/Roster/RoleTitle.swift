@@ -3,7 +3,7 @@ import Kernel
 
 /// A post as schools call it: «учитель математики», «зам. директора по УВР», «классный руководитель 7Б».
 enum RoleTitle {
-    /// - Returns: the role, with the class that stands behind it; nil for a post that opens nothing here.
+    /// Parses a job title into a role and the class written after it; nil if the title maps to no role.
     static func read(_ text: String) -> (role: Role, className: ClassName?)? {
         let wanted = bare(text)
         if let role = Role.ofSchools.first(where: { bare($0.rawValue) == wanted }) { return (role, nil) }
@@ -19,8 +19,9 @@ enum RoleTitle {
     /// `classTeacher`, `class_teacher` and `class teacher` are the same role.
     private static func bare(_ text: String) -> String { text.lowercased().filter(\.isLetter) }
 
-    /// What a title begins with; the longer ones first. Who runs the system or keeps its accounts is said in full: an «оператор» may look after
-    /// the boiler.
+    /// The beginnings of the job titles of each role, longer ones first.
+    ///
+    /// Titles of system administrators must be written in full: a plain «оператор» may look after the boiler.
     private static let titles: [(Role, [String])] = [
         (.deputyHead, ["заместитель директора", "зам директора", "завуч", "заведующий учебной частью"]), (.director, ["директор"]),
         (.classTeacher, ["классный руководитель", "кл руководитель", "кл рук"]), (.socialPedagogue, ["социальный педагог", "соц педагог"]),

@@ -2,7 +2,7 @@ import Kernel
 import Tables
 
 extension Roster {
-    /// Where a refused line stands and whom it is about.
+    /// Returns each refused line with its place in the file and the name of the person whom it concerns.
     func described(_ lines: some Sequence<BadLine>) -> [(line: BadLine, place: Sentence, subject: String?)] {
         let files = tables.map { table in
             let cells = table.rows.map { ($0.line, $0.cells) } + table.damage.map { ($0.line, $0.cells) }
@@ -29,7 +29,7 @@ extension Roster {
 }
 
 extension CellAccount {
-    /// Names what a list of parents says of the children and is not needed to find them.
+    /// Reports the class column of a list of parents as skipped when the children are found by number alone.
     mutating func noteColumnsOfChildren(in table: Table) {
         let why = Sentence("The child is found by its number, or by its name and class.")
         let numbers = table.rows.map { $0["pupil_number"] }

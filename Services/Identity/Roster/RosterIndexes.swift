@@ -24,7 +24,9 @@ struct NumberIndex: Sendable {
         owners[number].map { $0 != name.listed.foldedLine && $0 != "\(name.given) \(name.surname)".foldedLine } ?? false
     }
 
-    /// A number with the zeros that a spreadsheet has dropped; as it is where it is known, or where the others do not tell.
+    /// Returns the number with the leading zeros that a spreadsheet dropped.
+    ///
+    /// It is unchanged if it is already known, or if the school's numbers have no fixed width.
     func padded(_ number: String) -> String {
         guard let width, !number.isEmpty, number.count < width, owners[number] == nil, number.utf8.allSatisfy({ (48...57).contains($0) })
         else {
@@ -42,7 +44,7 @@ struct NumberIndex: Sendable {
         throw Shortened(number: person.number, full: full)
     }
 
-    /// `412` may be `000412`, which is another person's.
+    /// The error for a number such as `412` whose padded form `000412` belongs to another person.
     struct Shortened: Error {
         let number: String
         let full: String
@@ -93,7 +95,7 @@ struct PupilIndex: Sendable {
         byName = Dictionary(grouping: entries) { $0.name.listed.foldedLine }
     }
 
-    /// The number under which the pupil of a line is known, where the line has another that nobody has.
+    /// Returns the stored number of the line's pupil, if the line gives that pupil a different, unused number.
     func otherNumber(of line: PupilLine) -> String? {
         guard !line.person.number.isEmpty, !numbers.contains(line.person.number), case .known(let other) = number(of: line),
             !MadeNumber.isOne(other), !borrowed.contains(other)
@@ -101,7 +103,7 @@ struct PupilIndex: Sendable {
         return other
     }
 
-    /// Whom a line means by name and birth date.
+    /// Looks up the line's pupil by name and birth date, preferring present pupils to leavers.
     func number(of line: PupilLine) -> Meant {
         let person = line.person
         let alike = (byName[person.name.listed.foldedLine] ?? []).filter { entry in
@@ -180,8 +182,10 @@ struct FamilyIndex {
         return index
     }
 
-    /// - Parameter make: a number for somebody who is new.
-    /// - Returns: with the number, the contact by which he was taken for the guardian of another child.
+    /// Returns the list number of a line's guardian, found by child or contact, or newly generated.
+    ///
+    /// - Parameter make: generates a number for a new guardian.
+    /// - Returns: the number, and the contact by which the guardian was matched to another child's, if any.
     mutating func number(of line: GuardianLine, make: () throws -> String) throws -> (number: String, joinedBy: String?) {
         let key = line.person.name.listed.foldedLine
         let patronymic = line.person.name.patronymic?.folded

@@ -20,7 +20,7 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
     private typealias Column = TableKind.Column
     private static let wholeName = ["surname", "given_name", "patronymic"]
 
-    /// «Фамилия», «Фамилия ученика», «Фамилия обучающегося» …
+    /// Returns column titles made of each word and each person: «Фамилия», «Фамилия ученика» and so on.
     private static func titles(_ words: [String], of whom: [String], alone: Bool) -> [String] {
         (alone ? words : []) + words.flatMap { word in whom.map { "\(word) \($0)" } }
     }
@@ -78,7 +78,10 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
             Column("relation", titles: AdultColumns.Field.relation.words),
         ] + AdultColumns.allCases.flatMap(\.columns))
 
-    /// The released lists say `surname` of the guardian and have his number; a list that says «родителя» needs none.
+    /// The columns of a list of parents.
+    ///
+    /// In the released format `surname` is the guardian's and a guardian number is required; titles with «родителя»
+    /// need no number.
     private static let ofGuardians = TableKind(
         "guardians",
         [

@@ -11,12 +11,12 @@ enum SignatureRows {
         "классный руководитель", "кл руководитель", "кл рук", "директор школы", "заместитель директора", "зам директора", "и о директора",
         "социальный педагог", "список составил", "список составила", "подпись",
     ]
-    /// One of these could be a surname: it needs initials, a colon or a line to sign on.
+    /// Words that begin a signature but could be surnames, so they count only with initials, a colon or a line.
     private static let words: Set<String> = [
         "директор", "завуч", "секретарь", "руководитель", "исполнитель", "ответственный", "ответственная", "составил", "составила",
     ]
 
-    /// Names the signatures in the account.
+    /// Records the signature rows in `account` as skipped.
     ///
     /// - Returns: the other refused lines.
     static func remove(from bad: [BadLine], of table: Table, noting account: inout CellAccount) -> [BadLine] {

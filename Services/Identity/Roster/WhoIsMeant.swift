@@ -4,8 +4,10 @@ import Kernel
 import Postgres
 import Tables
 
-/// Fills in what a list leaves to be understood: the school, and by which number somebody is known whom it names without one, or with one that
-/// a spreadsheet has shortened. What could mean two people is refused. The lines about people that one call gets are of one school.
+/// Resolves the school and the list number of each line of an import, and refuses ambiguous lines.
+///
+/// A list may omit the school or the number, and a spreadsheet may have shortened the number. The people in one call
+/// belong to one school.
 struct WhoIsMeant: Sendable {
     let scope: ImportScope?
     /// Numbers that this list gives to other people than their owners. A parent's line that names one does not mean the owner.
@@ -15,13 +17,13 @@ struct WhoIsMeant: Sendable {
     struct Understood<Content: Sendable>: Sendable {
         var lines: [Roster.Line<Content>] = []
         var bad: [BadLine] = []
-        /// Who was taken for one person or for two, where no number says it.
+        /// Report notes on who was taken for one person, or for two, in the absence of numbers.
         var guesses: [Sentence] = []
     }
 
     // MARK: Schools
 
-    /// The school's code for what a line says of it; nil for a school that a page may not touch.
+    /// Returns a function from a line's school cell to a school code, or to nil if the import may not touch it.
     private func schools(in transaction: borrowing Transaction) throws -> @Sendable (String) -> String? {
         if let known = try scope?.known(in: transaction) {
             // A list calls its school as it likes, but not by another's name.

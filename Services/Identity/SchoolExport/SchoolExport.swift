@@ -118,10 +118,10 @@ struct SchoolExport: Sendable {
         return [name.surname, name.given, name.patronymic ?? "", try row["gender", as: String.self] == Gender.male.rawValue ? "м" : "ж"]
     }
 
-    /// A number that was made here would mean somebody else in another installation.
+    /// Returns the number to export; empty for a generated one, which would mean somebody else in another installation.
     private static func number(_ number: String?) -> String { number.flatMap { MadeNumber.isOne($0) ? nil : $0 } ?? "" }
 
-    /// «8 916 …»: a spreadsheet takes a plus for the beginning of a formula.
+    /// Returns the phone and e-mail cells. Phones begin with «8», since a spreadsheet takes a plus for a formula.
     private static func contact(_ line: String?) -> [String] {
         let contact = RosterContact(fingerprint: line ?? "")
         return [contact.phone.map { PhoneNumber.spaced($0).replacing("+7", with: "8") } ?? "", contact.email ?? ""]

@@ -4,12 +4,14 @@ import Foundation
 import Postgres
 import Service
 
-/// What a school or a municipality demands of its staff (SC-06).
+/// How strictly a school or a municipality requires two-factor sign-in of its staff (SC-06).
 enum SecondStepRule: Sendable {
     case free
     /// The second step for six roles, and nothing else. No school can choose it; one that has it keeps it, so that its programs work on.
     case narrow
-    /// The second step for all who read a whole school or move money, a fresh proof before grave acts, sessions of one working day.
+    /// Two-factor sign-in for all who read a whole school or move money.
+    ///
+    /// Sensitive actions also need re-authentication, and sessions last one working day.
     case whole
 
     static let setting = Setting(
@@ -20,7 +22,7 @@ enum SecondStepRule: Sendable {
 
     init(isOn: Bool, isNarrow: Bool) { self = isOn ? isNarrow ? .narrow : .whole : .free }
 
-    /// Those that need the second step.
+    /// The roles that must use two-factor sign-in under this rule.
     var roles: [Role] {
         switch self {
         case .free: []
@@ -30,14 +32,14 @@ enum SecondStepRule: Sendable {
     }
 }
 
-/// What the rules of all his places of work demand of one person.
+/// The sign-in requirements for one person, combined from all schools and municipalities where they work.
 struct StaffDemands: Sendable {
-    /// How long a proof, or the sign-in itself, lets him do grave acts.
+    /// How long after a sign-in or re-authentication sensitive actions are allowed.
     static let proofLife: TimeInterval = 300
 
     private(set) var needsSecondStep = false
     private(set) var isAskedAgain = false
-    /// Whether his session ends after a working day, however busy he is.
+    /// Whether the person's session ends after a working day, even while in use.
     private(set) var signsInDaily = false
 
     init(of personID: UUID, in transaction: borrowing Transaction) throws {

@@ -5,10 +5,10 @@ import Kernel
 import Postgres
 import Web
 
-/// Somebody has signed in: a member of staff is told if the browser is new to him.
+/// Records the browser of a sign-in, and e-mails a staff member who has not used that browser before.
 ///
-/// A browser gets a new token whenever another person signs in there. Each earlier token names the present one, so the computer of the
-/// staff room stays known to all who have used it.
+/// A browser gets a new token whenever another person signs in there. Each earlier token points to the present one, so
+/// a staff-room computer stays known to all who have used it.
 struct NoteBrowser: Sendable {
     private let visit: Visit
     private let person: SignedInPerson

@@ -18,9 +18,9 @@ struct FoundSchool: Sendable {
     let gender: Gender
     let now: Date
     var isMunicipality = false
-    /// A municipality that is there takes the zone. No list and no page can correct it.
+    /// Whether an existing municipality gets ``zone``; no import or page can correct its time zone.
     var correctsZone = false
-    /// The rule of a new one.
+    /// Whether a newly founded school or municipality requires two-factor sign-in.
     var requiresSecondStep = false
 
     /// The code is a municipality's where a school is founded, or the other way round.

@@ -3,10 +3,11 @@ import Foundation
 import Postgres
 import Web
 
-/// The rules about signing in: a school's, set by those who administer it, and a municipality's, set by its authorised body (SC-06).
+/// The routes of the sign-in rules, which a school's administrators or a municipality's authorised body set (SC-06).
 struct SchoolRulesRoutes: Sendable {
     private struct Fields: Inputs {
-        /// `yes` requires it and leaves a narrow rule narrow, `whole` widens it; anything else is the free choice.
+        /// The two-factor rule: `yes` requires it and keeps a narrow rule narrow, `whole` widens it, anything else
+        /// lifts it.
         let secondStep = Input.line("second_factor", maximumLength: 20)
         let signs = Input.line("password_signs", maximumLength: 20)
     }

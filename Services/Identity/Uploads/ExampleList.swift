@@ -46,7 +46,7 @@ enum ExampleList {
 }
 
 extension Visit {
-    /// Why a line was not taken, with the cell that is meant.
+    /// Returns the translated reason why a line was refused, with the faulty column and cell.
     func tr(_ line: BadLine) -> String {
         guard let column = line.column, let value = line.value else { return tr(line.why) }
         return "\(column) «\(value)»: \(tr(line.why))"

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 extension ExpectNewcomers {
-    /// The preview of a list: puts it down in a transaction that is rolled back.
+    /// Previews a list of newcomers by importing it in a transaction that is rolled back.
     func tried(_ database: Database, _ outbox: Outbox) async throws -> TriedList {
         let outcome = try await database.dryRun { try run(in: $0, outbox) }
         func people(_ pupil: ExpectedPupil) -> [ListedPerson] {

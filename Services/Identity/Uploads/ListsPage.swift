@@ -84,7 +84,7 @@ extension RosterKind {
     }
 }
 
-/// What a list would do, or has done.
+/// The page that previews an import of people, or shows its result.
 struct ListPage: Page {
     static let template = "uploads/show"
 
@@ -103,7 +103,7 @@ struct ListPage: Page {
     struct Group: Encodable, Sendable {
         let heading: String
         let people: [Person]
-        /// Those who are folded, and what opens them.
+        /// The people after the first five, who are collapsed behind the `opener` label.
         let others: [Person]
         let opener: String?
         /// How many more there are.
@@ -125,7 +125,7 @@ struct ListPage: Page {
     }
 
     struct GroupList: Encodable, Sendable {
-        /// Nil for a reader who keeps no groups.
+        /// The URL of Journal's import of groups; nil if the user may not manage groups.
         let address: String?
         /// Whether all people of the ZIP are refused, so that its groups would have nobody.
         let isAllRefused: Bool
@@ -136,7 +136,7 @@ struct ListPage: Page {
         let explanation: String
         let people: [String]
         let isTicked: Bool
-        /// Where many would leave.
+        /// The field for confirming how many pupils leave; present only if many would.
         let leavingField: Field?
     }
 
@@ -152,18 +152,18 @@ struct ListPage: Page {
     let alarm: String?
     let loading: LoadingNow?
     let liveAddress: String
-    /// Where one says what stands in the columns.
+    /// The URL of the page where the user assigns meanings to the columns.
     let columns: String
     /// Where the groups of a ZIP of OneRoster are loaded; nil for any other list.
     let groupList: GroupList?
-    /// «Учащиеся: 812 строк».
+    /// The summary of the file's tables, such as «Учащиеся: 812 строк».
     let kinds: String
     /// What was guessed; ``account`` shows it.
     let notes: [String]
     let account: AccountView
     /// Whose telephone and address the list does not change, and why.
     let skippedContacts: String?
-    /// Said of a list that names last year's classes.
+    /// The warning shown when the list names last year's classes.
     let lastYears: String?
     let counts: [Count]
     let groups: [Group]
@@ -276,7 +276,7 @@ struct ListPage: Page {
 }
 
 extension Visit {
-    /// The first of those who are new or change, as they will be.
+    /// Returns the preview's groups: new classes, and the first of the new and of the changed people.
     fileprivate func groups(_ tried: TriedList) -> [ListPage.Group] {
         func what(_ person: ListedPerson) -> String {
             [
@@ -317,7 +317,7 @@ extension Visit {
         return groups
     }
 
-    /// What is asked about those whom the list does not have; nil when it has everybody.
+    /// Returns the question whether people missing from the list have left; nil if nobody is missing.
     fileprivate func leaving(_ tried: TriedList, _ form: FormRenderer) -> ListPage.Leaving? {
         let ended = [tried.report.pupils, tried.report.guardians, tried.report.staff].map(\.ended).reduce(0, +)
         guard ended > 0 else { return nil }

@@ -135,7 +135,7 @@ struct PeopleImporter: TableImporter {
         }
     }
 
-    /// Reads a list by what the school calls its columns and knows of its people.
+    /// Parses an upload, using the school's column choices or, for OneRoster, its stored people.
     private func roster(_ upload: ListUpload, _ visit: Visit) async throws -> Roster {
         if let zip = try await OneRoster.read(upload.content, name: upload.fileName) {
             let school = try visit.uuid("school")

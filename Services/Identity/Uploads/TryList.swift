@@ -5,7 +5,7 @@ import Lists
 import Messaging
 import Postgres
 
-/// Somebody whom a list brings, changes or misses, as he would be afterwards.
+/// A person whom an import adds, changes or omits, as shown in the preview.
 struct ListedPerson: Sendable, Equatable {
     let name: PersonName
     let birthDate: Day?
@@ -15,10 +15,10 @@ struct ListedPerson: Sendable, Equatable {
     let children: [String]
     let gender: Gender?
     let contact: RosterContact
-    /// In the school's lists; nil where it was made here.
+    /// The person's number in the school's lists; nil if it was generated here.
     let number: String?
 
-    /// The first of some people by name: so many pupils, guardians and members of staff each.
+    /// Returns the first `count` pupils, guardians and staff members each among `ids`, in name order.
     static func first(_ count: Int, of ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows(
             """
@@ -59,7 +59,7 @@ struct ListedPerson: Sendable, Equatable {
 struct TriedList: Sendable {
     let report: ImportRoster.Report
     let classes: [ClassName]
-    /// The first of those who are new, and of those who change, each with what he was.
+    /// The first ``shown`` new people of each kind; `changed` likewise has the changed ones, before and after.
     let added: [ListedPerson]
     let changed: [(was: ListedPerson, now: ListedPerson)]
     /// Pupils of the school whom the list does not have.
@@ -67,12 +67,12 @@ struct TriedList: Sendable {
     /// How many pupils the school has now.
     let pupils: Int
 
-    /// Of pupils, of guardians and of staff each.
+    /// How many pupils, guardians and staff members each the preview lists.
     static let shown = 100
-    /// So many names are listed of those who would leave.
+    /// How many of the people who would leave the preview names.
     static let named = 200
 
-    /// - Parameter list: with its scope; who is missing is looked for whatever it says.
+    /// Previews an import. The list is always treated as complete, to find who is missing from it.
     static func run(_ list: ImportRoster, of school: UUID, _ database: Database, _ outbox: Outbox) async throws -> TriedList {
         var list = list
         list.isComplete = true
@@ -126,7 +126,9 @@ struct TakeList: Sendable {
     /// Whether more than a quarter of the school's pupils would leave.
     static func isMany(_ leaving: Int, of pupils: Int) -> Bool { leaving * 4 > pupils }
 
-    /// - Parameter counted: told how many people are done.
+    /// Imports the list and returns the report.
+    ///
+    /// - Parameter counted: called with the number of people processed, to show progress.
     func run(
         in transaction: borrowing Transaction, _ outbox: Outbox, counted: @escaping @Sendable (Int) -> Void
     ) throws -> ImportRoster.Report {

@@ -1,13 +1,13 @@
 import Web
 
-/// The fields of the forms that bring a list of people and load it.
+/// The inputs of the forms that upload and import a list of people.
 enum UploadInputs {
     struct Loading: Inputs {
         /// Whoever is not in the list has left.
         let isComplete = Input.confirmation("complete")
         /// Pupils under other numbers than before are the same people.
         let renumbers = Input.confirmation("renumber")
-        /// Parents who name their children by a doubtful number are those children's.
+        /// Confirms the parents whose rows identify the child only by a doubtful number.
         let trustsNumbers = Input.confirmation("trust-numbers")
         /// How many pupils leave, where they are many.
         let leaving = Input.whole(
@@ -27,7 +27,7 @@ enum UploadInputs {
 }
 
 extension Input<Bool> {
-    /// A box with grave consequences, which nothing but `yes` ticks.
+    /// Returns a checkbox for a risky choice, which only the exact value `yes` ticks.
     fileprivate static func confirmation(_ name: String) -> Input {
         choice(name, among: [(text: "yes", value: true, title: nil)]).or(false)
     }

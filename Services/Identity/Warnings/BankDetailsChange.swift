@@ -13,15 +13,15 @@ struct BankDetailsChange: Sendable {
         case topUps = "account for parents' payments"
     }
 
-    /// Of the log, narrowed to these changes.
+    /// The URL of the audit log, filtered to changes of bank details.
     static let logAddress = Routes.address("/identity/audit", query: ["kind": AuditKind.bankDetails.rawValue])
 
     let id: UUID
     let school: UUID
     let account: Account
-    /// The last digits of its number.
+    /// The last digits of the account number.
     let ending: String
-    /// Nil for the operator at the command line.
+    /// Who made the change; nil for the operator at the command line.
     let by: UUID?
     let at: Date
 
@@ -43,7 +43,7 @@ extension BankDetailsChange {
             by: event.changedBy, at: event.at)
     }
 
-    /// Nil unless the details replace other ones: those that are new here may only have been republished.
+    /// Creates the change if the details replace different stored ones; first-seen details may be a mere republication.
     init?(_ details: BankDetailsChanged, version: Int64, now: Date, in transaction: borrowing Transaction) throws {
         let differs = try transaction.first(
             """

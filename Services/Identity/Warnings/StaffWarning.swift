@@ -7,7 +7,7 @@ import Postgres
 /// A letter that warns members of staff, each at his confirmed address.
 struct StaffWarning: Sendable {
     let kind: WarningKind
-    /// A person gets one letter for one occasion.
+    /// The deduplication key: a person gets one e-mail per occasion.
     let occasion: String
     let about: String
     let link: String

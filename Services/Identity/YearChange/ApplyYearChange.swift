@@ -39,7 +39,7 @@ struct ApplyYearChange {
         try YearChangeFacts.changed(change.id, isAwaited: true, at: now, to: outbox, in: tx)
     }
 
-    /// Where each pupil was, and where the orders have left him.
+    /// Stores each pupil's class before and after the change of year.
     private func noteSteps(_ written: YearOrders.Written, in tx: borrowing Transaction) throws {
         let moves = written.plan.moves
         let newcomers = written.newcomers.compactMap(\.personID)
@@ -66,7 +66,7 @@ struct UndoYearChange: Sendable {
     let today: Day
     let now: Date
 
-    /// Does nothing unless it is applied.
+    /// Undoes the change of year; does nothing unless it is applied.
     ///
     /// - Returns: how many pupils stay where they are, because somebody has moved them since.
     /// - Throws: ``YearRefused/hasNewMarks``.

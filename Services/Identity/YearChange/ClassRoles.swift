@@ -3,8 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Class teachers and tutors follow their classes. Their roles count as given and taken on a page, so last year's list of the staff
-/// neither brings the old ones back nor ends the new ones.
+/// Moves the roles of class teachers and tutors along with their classes at the change of year.
+///
+/// The roles count as changed by hand, so last year's staff list neither restores the old ones nor ends the new ones.
 enum ClassRoles {
     /// - Returns: whose roles have changed.
     static func give(as written: YearOrders.Written, of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
@@ -51,9 +52,9 @@ enum ClassRoles {
         return Set(changed)
     }
 
-    /// Whoever has lost all his roles at the school by somebody's hand since gets none back.
+    /// Restores the class roles as they were before the change, except for people dismissed by hand since.
     ///
-    /// - Returns: whose roles have changed.
+    /// - Returns: the people whose roles have changed.
     static func restore(of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
         Set(
             try tx.rows(

@@ -36,7 +36,7 @@ struct ConfirmYearChange: Sendable {
     }
 }
 
-/// A scheduled change is taken off its day; what was chosen stays.
+/// Unschedules a change of year and cancels its orders; the school's choices stay.
 struct WithdrawYearChange: Sendable {
     let school: UUID
     let by: UUID

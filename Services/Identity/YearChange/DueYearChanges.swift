@@ -41,7 +41,7 @@ struct DueYearChanges: RepeatedWork {
         }
     }
 
-    /// Forgets who was expected and what was decided once a change can be neither applied nor undone. Its orders stay.
+    /// Deletes newcomers, decisions and results of changes that can be neither applied nor undone. Their orders stay.
     static func sweep(now: Date, in tx: borrowing Transaction) throws {
         let over: SQL =
             "select id from year_change where state <> 'scheduled' and year < \(YearChange.year(on: SchoolZone.moscow.day(of: now) - 1))"

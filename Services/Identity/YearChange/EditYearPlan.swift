@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The school departs from what is proposed. Each step leaves the orders of a scheduled change as the plan says.
+/// Edits the proposed plan of a change of year. Each edit also updates the orders of a scheduled change.
 struct EditYearPlan: Sendable {
     /// A refusal, with the class or the pupil that it is about.
     enum Refused: Error, Equatable {
@@ -18,7 +18,7 @@ struct EditYearPlan: Sendable {
     let today: Day
     let now: Date
 
-    /// Sends classes on and gives next year's classes their teachers. What is as the plan has it anyway is not stored.
+    /// Stores what each class becomes and who leads next year's classes, where that differs from the plan.
     ///
     /// - Parameters:
     ///   - destinations: by this year's class; nil for one that finishes.
@@ -58,11 +58,11 @@ struct EditYearPlan: Sendable {
         try YearOrders.follow(change, now: now, in: tx, outbox)
     }
 
-    /// One decision for some pupils of a class.
+    /// Stores one decision for some pupils of a class.
     ///
     /// - Parameters:
-    ///   - choice: nil gives them back to the proposal.
-    ///   - target: another class than their classmates'.
+    ///   - choice: nil restores the proposed decision.
+    ///   - target: the pupils' next class, if it differs from their classmates'.
     func decide(
         _ choice: YearPlan.Choice?, to target: ClassName? = nil, about pupils: [UUID], of classID: UUID, in tx: borrowing Transaction,
         _ outbox: Outbox
@@ -93,14 +93,14 @@ struct EditYearPlan: Sendable {
         try YearOrders.follow(change, now: now, in: tx, outbox)
     }
 
-    /// Children are expected no more.
+    /// Removes children from the newcomers expected at the change of year.
     func remove(newcomers: [UUID], in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let change = try YearChange.edit(at: school, on: today, in: tx, outbox)
         try tx.execute("delete from year_change_newcomer where change_id = \(change.id) and id = any(\(newcomers))")
         try YearOrders.follow(change, now: now, in: tx, outbox)
     }
 
-    /// Keeps of a choice what its decision needs.
+    /// Returns the choice with only the fields that its decision uses, and checks the target's grade.
     private static func tidy(_ choice: YearPlan.Choice, to target: ClassName?, from grade: Int) throws -> YearPlan.Choice {
         switch choice.decision {
         case .promoted, .conditional:

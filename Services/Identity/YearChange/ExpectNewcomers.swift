@@ -5,8 +5,9 @@ import Messaging
 import Postgres
 import Tables
 
-/// Pupils and their parents, typed or from a list, are put down for the change of year. A child who is expected already is corrected, and
-/// gets the adults that he lacked.
+/// Records pupils and their parents, typed or imported, as newcomers for the change of year.
+///
+/// A child who is already expected is corrected, and gets any missing adults.
 struct ExpectNewcomers: Sendable {
     let roster: Roster
     let school: UUID
@@ -69,7 +70,7 @@ struct ExpectNewcomers: Sendable {
         return places.map { BadLine(file: $0, line: $1, why: Sentence("A list of newcomers has only pupils and their parents.")) }
     }
 
-    /// The lines that name nobody who is there.
+    /// Returns the valid lines about children who are not at the school, and adds the others to the report.
     private func new(
         _ understood: WhoIsMeant.Understood<PupilLine>, beside expected: [ExpectedPupil], noting report: inout ImportRoster.Report,
         in tx: borrowing Transaction
@@ -101,7 +102,7 @@ struct ExpectNewcomers: Sendable {
         }
     }
 
-    /// - Returns: the child's place among the others.
+    /// Adds or updates the line's child in `expected`, and returns its index.
     private static func put(_ line: PupilLine, among expected: inout [ExpectedPupil]) -> Int {
         let person = line.person
         let key = line.person.name.listed.foldedLine
@@ -133,7 +134,7 @@ struct ExpectNewcomers: Sendable {
         if let known { adults[known] = adult } else { adults.append(adult) }
     }
 
-    /// The one newcomer whom a list of parents means.
+    /// Returns the index of the newcomer whom a parent's line names; nil unless exactly one matches.
     private static func child(of line: GuardianLine, among expected: [ExpectedPupil]) -> Int? {
         let found = expected.indices.filter { place in
             let pupil = expected[place]

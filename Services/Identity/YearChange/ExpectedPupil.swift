@@ -7,7 +7,7 @@ import Tables
 /// A child who comes with the change of year. Until it is applied no other service knows him or his parents.
 struct ExpectedPupil: Sendable, Equatable {
     struct Adult: Codable, Sendable, Equatable {
-        /// Empty where the school's lists have none.
+        /// The adult's number in the school's lists; empty if there is none.
         var number: String
         let name: PersonName
         let gender: Gender
@@ -23,14 +23,14 @@ struct ExpectedPupil: Sendable, Equatable {
     var birthDate: Day
     var className: ClassName
     var adults: [Adult] = []
-    /// The pupil of the school who he is: one who was there before, or the one whom his order has made.
+    /// The child's person ID: that of an existing or former pupil, or the one created for the enrolment order.
     var personID: UUID?
-    /// He learns at the school already, however he came: he is not entered again.
+    /// Whether the child already attends the school, and so is not enrolled again.
     var isPresent: Bool = false
     /// Why one of his adults was not taken when the change was applied.
     var refusal: Sentence?
 
-    /// In the order of their classes and names.
+    /// Returns the newcomers of a change of year, sorted by class and name.
     static func all(of change: YearChange, in tx: borrowing Transaction) throws -> [ExpectedPupil] {
         try tx.records(
             """

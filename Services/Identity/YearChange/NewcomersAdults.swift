@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Tables
 
-/// The parents of newcomers come in as the lines of a school's list do: by the importer's rules and with its events.
+/// Adds the parents of newcomers through the list importer, so that the same rules and events apply.
 enum NewcomersAdults {
     private struct Link: Hashable {
         let child: UUID
@@ -14,7 +14,7 @@ enum NewcomersAdults {
         let name: PersonName
     }
 
-    /// Called when the children are in their classes.
+    /// Imports the newcomers' parents. Call it once the children are in their classes.
     static func enter(of newcomers: [ExpectedPupil], _ change: YearChange, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard let by = change.confirmedBy, newcomers.contains(where: { !$0.adults.isEmpty }) else { return }
         let children = newcomers.compactMap(\.personID)
@@ -66,9 +66,9 @@ enum NewcomersAdults {
             """)
     }
 
-    /// After an undo: the children who are without a place again are nobody's here.
+    /// After an undo, ends the access that the change gave to parents of newcomers who are no longer enrolled.
     ///
-    /// - Returns: whose rights have changed.
+    /// - Returns: the people whose rights have changed.
     static func takeBack(of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
         let ended = try tx.rows(
             """
@@ -82,7 +82,9 @@ enum NewcomersAdults {
         return Set(try ended.map(\.0) + EndMissing.nameFirst(of: ended.map(\.1), in: tx)).union(letIn)
     }
 
-    /// The parent of an elder child keeps his name and contacts: what was typed in spring for the younger is older and often less.
+    /// Returns the lines with existing parents' stored names and no contacts, so that the import changes neither.
+    ///
+    /// What was typed in spring for a younger child is older and often less complete.
     private static func sparingKnownParents(_ lines: [Roster.Line<GuardianLine>], at school: UUID, in tx: borrowing Transaction) throws
         -> [Roster.Line<GuardianLine>]
     {

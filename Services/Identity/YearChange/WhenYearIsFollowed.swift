@@ -8,7 +8,7 @@ import Postgres
 enum YearPartner: String, Sendable, CaseIterable {
     case journal, ledger, canteen, access, notifier
 
-    /// Those that have followed the last application or undoing.
+    /// Returns the services that have confirmed processing the last application or undoing of the change.
     static func done(with change: YearChange, in tx: borrowing Transaction) throws -> Set<YearPartner> {
         Set(
             try tx.rows(
@@ -20,7 +20,7 @@ enum YearPartner: String, Sendable, CaseIterable {
     }
 }
 
-/// What Identity hears about changes of year: how Journal sees the two years, and which service has followed.
+/// Consumes the events about a change of year: Journal's results of the year, and each service's confirmation.
 enum WhenYearIsFollowed {
     static let hearing = Hearing(
         queue: "identity.years",
@@ -57,7 +57,9 @@ enum WhenYearIsFollowed {
     }
 }
 
-/// A service has not answered: the change is said once more, with a higher number. Whoever had followed only answers again.
+/// Republishes a change of year under a higher version, for services that have not confirmed it.
+///
+/// A service that has processed it only confirms again.
 struct AskYearPartsAgain: Sendable {
     let school: UUID
     let today: Day

@@ -6,14 +6,14 @@ import Postgres
 
 /// A school's change from one year to the next, as it is stored (MV-11).
 struct YearChange: Sendable {
-    /// What is signed for it. An order without a number waits for the secretary.
+    /// The numbers and dates of the change's orders and council minutes. The secretary can number an order later.
     struct Papers: Codable, Sendable, Equatable {
-        /// By the raw value of one of ``kinds``.
+        /// The order numbers, keyed by the raw value of one of ``kinds``.
         var numbers: [String: String] = [:]
         var signedOn: Day?
         var council: SignedPaper?
 
-        /// Whoever repeats the year stands in the order of promotion.
+        /// The kinds of order that a change issues; pupils who repeat the year go into the promotion order.
         static let kinds: [OrderKind] = [.promotion, .graduation, .leaving, .enrolment]
 
         static func kind(for line: OrderKind) -> OrderKind { line == .repeating ? .promotion : line }
@@ -32,23 +32,23 @@ struct YearChange: Sendable {
     }
 
     let schoolID: UUID
-    /// The one that ends: 2026 for 2026/27.
+    /// The school year that ends: 2026 for 2026/27.
     let year: Int
-    /// False until the school has begun it: then nothing is stored.
+    /// Whether the school has begun the change; until then nothing is stored.
     var isBegun: Bool = false
     var state: YearChangeState = .prepared
     var day: Day?
     var papers: Papers = Papers()
     var confirmedBy: UUID?
     var applied: Applied?
-    /// Nil until Journal has told how the year stands.
+    /// The year's results as Journal published them; nil until they arrive.
     var results: YearResultsChanged?
 
     var id: UUID { .derived(from: schoolID, "change of year \(year)") }
 
     /// The days on which it may take effect.
     var season: ClosedRange<Day> { date(7, 1)...date(10, 31) }
-    /// Whoever gets a class from this day on gets next year's.
+    /// 1 June: a pupil who gets a class on or after this day is taken to be in next year's class.
     var summer: Day { date(6, 1) }
     /// The day that is planned, or else the one that is proposed.
     var expectedDay: Day { day ?? results?.nextFirstDay.flatMap { season.contains($0) ? $0 : nil } ?? date(9, 1) }
@@ -57,10 +57,10 @@ struct YearChange: Sendable {
 
     private func date(_ month: Int, _ day: Int) -> Day { Day(year: year + 1, month: month, day: day) ?? Day.range.upperBound }
 
-    /// The year whose change a school has before it on a day: until 31 October that of the summer, then the next.
+    /// Returns the ending school year of the change that is current on a day; it advances on 1 November.
     static func year(on today: Day) -> Int { today.month > 10 ? today.year : today.year - 1 }
 
-    /// One that is still to be carried out comes before any later one.
+    /// Returns the school's current change of year; a still scheduled earlier one takes precedence.
     static func current(at school: UUID, on today: Day, in tx: borrowing Transaction) throws -> YearChange {
         let year = year(on: today)
         let stored = try tx.record(
@@ -77,7 +77,7 @@ struct YearChange: Sendable {
         return try lock(change.id, in: tx) ?? change
     }
 
-    /// The same for what may be chosen only before it is applied.
+    /// Returns the current change, begun and locked, for an edit that is allowed only before it is applied.
     ///
     /// - Throws: ``YearRefused/isApplied``.
     static func edit(at school: UUID, on today: Day, in tx: borrowing Transaction, _ outbox: Outbox) throws -> YearChange {
@@ -102,11 +102,11 @@ extension YearChange: Record {
     }
 }
 
-/// What Identity says about changes of year.
+/// Publishes the events about changes of year.
 enum YearChangeFacts {
-    /// Counts a change of it and says it.
+    /// Increments the change's version and publishes it.
     ///
-    /// - Parameter isAwaited: whether the services have to follow anew, so that their earlier answers count no more.
+    /// - Parameter isAwaited: whether the services must confirm again, so that earlier confirmations lapse.
     static func changed(_ id: UUID, isAwaited: Bool = false, at now: Date, to outbox: Outbox, in tx: borrowing Transaction) throws {
         try tx.execute("update year_change set version = version + 1, asked_at = \(now) where id = \(id)")
         guard let fact = try publish(id, to: outbox, in: tx), isAwaited else { return }

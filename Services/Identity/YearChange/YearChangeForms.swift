@@ -155,7 +155,7 @@ struct YearChangeForms: Sendable {
         EditYearPlan(school: school, by: visit.viewer.personID, today: visit.today, now: visit.now)
     }
 
-    /// A transaction whose refusal concerns no field: the change has gone on since its page was opened.
+    /// Runs a transaction and rethrows `YearRefused` as a conflict: the state has changed since the page was opened.
     private func change<Value: Sendable>(_ visit: Visit, _ work: @escaping @Sendable (borrowing Transaction) throws -> Value) async throws
         -> Value
     {

@@ -13,7 +13,7 @@ struct YearChangePage: Page {
         let service: String
         let title: String
         let isDone: Bool
-        /// The service's own line about what is left to settle.
+        /// The URL of the service's HTML fragment about what is left to settle.
         let fragment: String?
     }
 
@@ -32,13 +32,13 @@ struct YearChangePage: Page {
     let state: String
     let year: Int
     let day: Day?
-    /// Whether Journal has told how the year stands.
+    /// Whether Journal's results of the year have arrived.
     let isHeard: Bool
     let tally: YearTally?
     let notice: String?
     let sentence: String
     let steps: [YearStep]
-    /// Empty until it is applied.
+    /// Each service's progress with the change; empty until the change is applied.
     let parts: [Part]
     let isFollowed: Bool
     let awaiting: [Awaiting]

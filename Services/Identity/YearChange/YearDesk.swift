@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What every page of a change of year begins with.
+/// The data that every page of a change of year reads: the school's name, the change and its plan.
 struct YearDesk: Sendable {
     /// For the partial `year-change/head`.
     struct Head: Encodable, Sendable {
@@ -17,7 +17,7 @@ struct YearDesk: Sendable {
 
     let schoolName: String
     let change: YearChange
-    /// Nil once it is applied: the places are the new year's then.
+    /// The plan; nil once the change is applied, since the pupils are then in the new year's classes.
     let plan: YearPlan?
     /// The open classes that have no class teacher now; read only once the change is applied.
     private let unled: [ClassName]
@@ -44,7 +44,7 @@ struct YearDesk: Sendable {
 
     var school: UUID { change.schoolID }
 
-    /// What it would do, or has done.
+    /// The pupil counts of the plan, or of the change as it was applied.
     var tally: YearTally? { plan.map(YearTally.init) ?? change.applied?.tally }
 
     func head(_ visit: Visit) -> Head {
@@ -62,7 +62,7 @@ struct YearDesk: Sendable {
 }
 
 extension YearPlan.Move {
-    /// Whether anything else becomes of him than of his class.
+    /// Whether the pupil's outcome differs from that of the class as a whole.
     func isException(in plan: YearPlan) -> Bool {
         guard decision == .promoted else { return decision != .graduates }
         return plan.classes.first { $0.id == pupil.classID }.flatMap(plan.next) != to
@@ -70,7 +70,7 @@ extension YearPlan.Move {
 }
 
 extension Visit {
-    /// `переводится условно · 8 «Б» · долги: Алгебра`.
+    /// Returns the move as text, such as `переводится условно · 8 «Б» · долги: Алгебра`.
     func words(for move: YearPlan.Move) -> String {
         let isOrdered = move.pupil.ownOrder != nil
         let decision = isOrdered && move.to != nil ? nil : tr(move.decision.title)

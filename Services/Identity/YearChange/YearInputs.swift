@@ -5,9 +5,9 @@ import Web
 
 /// Where classes go and who leads them. A form sends only some rows.
 struct YearClassInputs: Inputs {
-    /// By this year's class; empty, or «выпуск», for one that finishes.
+    /// The next name of each of this year's classes; empty, or «выпуск», for one that finishes.
     let destination = Input.line("to-{row}", maximumLength: 40).or("")
-    /// By the name of next year's class.
+    /// The class teacher of each of next year's classes, with the class name as the row.
     let teacher = Input.identifier("teacher-{row}").optional
 }
 
@@ -44,7 +44,7 @@ struct YearNewcomerInputs: Inputs {
 struct YearPaperInputs: Inputs {
     let day = Input.day("day", .tr("First day in the new classes")).optional
     let isNow = Input.tick("now")
-    /// By the kind of order.
+    /// The number of each order, with the kind of order as the row.
     let number = Input.paperNumber("{row}-number", .tr("Number of the order")).optional
     let signed = Input.day("signed", .tr("Date of the orders")).optional
     let council = Input.paperNumber("council", .tr("Minutes of the council, number")).optional

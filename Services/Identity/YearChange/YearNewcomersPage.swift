@@ -30,7 +30,7 @@ struct YearNewcomersPage: Page {
     let head: YearDesk.Head
     let action: String
     let removal: String?
-    /// Nil for somebody who does not enter people.
+    /// The URL of the import of newcomers; nil if the user may not add people or the change is applied.
     let list: String?
     let invitations: String?
     let classes: [SchoolClass]

@@ -24,7 +24,7 @@ struct YearOrders {
     /// Whether a number that is taken is refused. Otherwise its lines wait for another.
     var refusesNumbers: Bool = false
 
-    /// After an edit or a word from Journal: the orders of a scheduled change say what the plan says.
+    /// Rewrites the orders of a scheduled change to match its plan, after an edit or new results from Journal.
     static func follow(_ change: YearChange, now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard change.state == .scheduled else { return }
         let stored = try tx.rows("select class_steps from year_change where id = \(change.id)", as: JSON<[ClassStep]>.self)
@@ -107,7 +107,7 @@ struct YearOrders {
         return ids
     }
 
-    /// An order names people, so a child whom the school does not know gets a row, of which nobody hears before his day.
+    /// Returns the newcomers with person IDs, which orders need; unknown children are stored without being published.
     private func identify(_ arriving: [ExpectedPupil], in tx: borrowing Transaction) throws -> [ExpectedPupil] {
         let taken = try RosterKnown.people(arriving.compactMap(\.number), at: change.schoolID, in: tx)
         var newcomers = arriving
@@ -161,7 +161,7 @@ struct YearOrders {
         }
     }
 
-    /// What a line says, by which one that is written is known again.
+    /// The content of an order line, by which an already stored line is recognised.
     private struct Facts: Hashable {
         let places: [UUID?]
         let words: [String?]
@@ -177,7 +177,7 @@ struct YearOrders {
 }
 
 extension YearDecision {
-    /// Nil where nothing is ordered.
+    /// The kind of order that this decision needs; nil if it needs none.
     var orderKind: OrderKind? {
         switch self {
         case .promoted, .conditional: .promotion

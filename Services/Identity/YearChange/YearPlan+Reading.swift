@@ -45,8 +45,10 @@ extension YearPlan {
         }
     }
 
-    /// A pupil is placed who got his class in the summer and was in no class of this grade when it began. The day on which he was entered
-    /// tells that only at a school that had pupils before.
+    /// Reads the school's pupils with their debts, decisions and separate orders.
+    ///
+    /// A pupil counts as placed who got the class in the summer and was not in this grade when the summer began. The
+    /// day of data entry shows that only at a school that had pupils before.
     private static func pupils(of change: YearChange, in tx: borrowing Transaction) throws -> [Pupil] {
         let debts = Dictionary((change.results?.standings ?? []).map { ($0.personID, $0.debts) }) { first, _ in first }
         let school = change.schoolID

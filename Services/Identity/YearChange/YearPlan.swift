@@ -12,7 +12,7 @@ enum YearDecision: String, Sendable, CaseIterable {
     case awaits
     case graduates
     case leaves
-    /// He has his class for the new year already.
+    /// The pupil is already in next year's class.
     case placed
 
     /// English; the catalogue has the Russian.
@@ -42,7 +42,7 @@ struct YearPlan: Sendable {
         let name: ClassName
         var teachers: [UUID] = []
         var tutors: [UUID] = []
-        /// Opened by this very change, so it says nothing about which grades the school has.
+        /// Whether this change opened the class; such a class is ignored in finding which grades the school has.
         var isNew: Bool = false
         var chosen: Destination?
     }
@@ -50,7 +50,7 @@ struct YearPlan: Sendable {
     /// A decision that somebody has made about a pupil.
     struct Choice: Sendable, Equatable {
         var decision: YearDecision
-        /// Of another class than his classmates'; the decision says the grade.
+        /// The letter of the next class, if it differs from the classmates'; the decision gives the grade.
         var letter: String?
         var reason: LeavingReason?
         var elsewhere: String?
@@ -62,7 +62,7 @@ struct YearPlan: Sendable {
         let classID: UUID
         var birthDate: Day?
         var debts: [String] = []
-        /// He came, or changed his grade, during the summer.
+        /// Whether the pupil came or changed grade during the summer, and so is already in next year's class.
         var isPlaced: Bool = false
         /// An order outside the change that settles his next year.
         var ownOrder: OwnOrder?
@@ -70,7 +70,7 @@ struct YearPlan: Sendable {
     }
 
     struct OwnOrder: Sendable {
-        /// Nil for one who leaves.
+        /// The pupil's next class; nil for a pupil who leaves.
         let to: ClassName?
         var reason: LeavingReason?
     }
@@ -79,7 +79,7 @@ struct YearPlan: Sendable {
         let pupil: Pupil
         let from: ClassName
         let choice: Choice
-        /// Nil for one who leaves.
+        /// The pupil's next class; nil for a pupil who leaves.
         let to: ClassName?
 
         var decision: YearDecision { choice.decision }
@@ -89,15 +89,15 @@ struct YearPlan: Sendable {
     static let lastOfLevel: Set<Int> = [4, 9, 11, 12]
 
     let day: Day
-    /// In the order of their names.
+    /// The school's open classes, sorted by name.
     let classes: [SchoolClass]
     let newcomers: [ExpectedPupil]
-    /// The classes of children whom orders outside the change bring by its day.
+    /// The class of each child whom a separate order enrols by the day of the change.
     let enrolled: [ClassName]
-    /// By next year's class; empty for nobody.
+    /// The class teachers that the school chose, by next year's class; empty for nobody.
     let chosenTeachers: [ClassName: [UUID]]
     private(set) var moves: [Move] = []
-    /// The classes that have a year behind them, with how many of their pupils do.
+    /// The number of pupils, by class, who are finishing the year there; pupils already placed are not counted.
     private let sizes: [UUID: Int]
 
     init(
@@ -147,7 +147,10 @@ struct YearPlan: Sendable {
     /// The newcomers who are not at the school yet.
     var arriving: [ExpectedPupil] { newcomers.filter { !$0.isPresent } }
 
-    /// A class that has no year behind it keeps its own. Otherwise they come with the largest of the classes that make it.
+    /// Returns the proposed class teachers of one of next year's classes.
+    ///
+    /// An existing class without pupils of the old year keeps its own; otherwise they come from the largest class that
+    /// feeds it.
     func proposedTeachers(of name: ClassName) -> [UUID] {
         if let own = standing(name)?.teachers, !own.isEmpty { return own }
         return sources(of: name).filter { !$0.teachers.isEmpty }.max { sizes[$0.id] ?? 0 < sizes[$1.id] ?? 0 }?.teachers ?? []

@@ -11,7 +11,7 @@ struct YearPreviewPage: Page {
     struct Sum: Encodable, Sendable {
         let label: String
         let value: String
-        /// What it is made of.
+        /// The breakdown of the sum, as text.
         let parts: String
     }
 
@@ -78,7 +78,7 @@ struct YearPreviewPage: Page {
             ]
     }
 
-    /// What only the database can say against a change.
+    /// The stored facts behind the preview's warnings that the plan itself does not show.
     private struct Doubts: Sendable {
         /// Every pupil was entered this summer.
         let isNewSchool: Bool

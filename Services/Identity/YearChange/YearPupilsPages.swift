@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Steps 3 and 4: everybody of whom something else becomes than of his class, and the way to each class's decisions.
+/// Steps 3 and 4: the pupils whose outcome differs from their class's, and links to each class's decisions.
 struct YearPupilsPage: Page {
     static let template = "year-change/pupils"
 
@@ -67,7 +67,7 @@ struct YearClassPage: Page {
         let id: UUID
         let name: String
         let decision: String
-        /// Nil for one who goes with his class.
+        /// The pupil's outcome as text; nil for a pupil who goes with the class.
         let words: String?
         let isTicked: Bool
     }

@@ -1,4 +1,4 @@
-/// Why something about a change of year was not taken.
+/// Why an action on a change of year was refused.
 enum YearRefused: Error, Equatable, Sendable, CaseIterable {
     case isApplied
     case resultsUnknown

@@ -6,11 +6,11 @@ import Web
 /// One of the nine steps: how it stands, and where it is done.
 struct YearStep: Encodable, Sendable {
     let title: String
-    /// Nil where the job is somebody else's, or its time has not come.
+    /// The URL of the step's page; nil if the step is another role's or cannot be done now.
     let address: String?
     let sentence: String
     var isDone: Bool = false
-    /// Somebody has to look at it.
+    /// Whether the step needs the user's attention.
     var isOpen: Bool = false
 
     static func all(of desk: YearDesk, isJournalDone: Bool, _ visit: Visit) -> [YearStep] {

@@ -10,7 +10,7 @@ struct YearTally: Codable, Sendable, Equatable {
     }
 
     private(set) var graduates: Int = 0
-    /// Who leave with a level finished, as after grade 9.
+    /// How many pupils leave having finished a level of school, as after grade 9.
     private(set) var finished: Int = 0
     private(set) var leavers: Int = 0
     private(set) var promoted: Int = 0

@@ -5,12 +5,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps a certificate's last day with the child's birth date, which Ledger never learns (CE-2).
+/// Keeps a certificate's expiry date in step with the child's birth date, which Ledger never learns (CE-2).
 ///
-/// Ledger's day is missing or wrong for a certificate that no keeper issued, and after a birth date was corrected.
+/// Ledger's date is missing or wrong for a certificate that no keeper issued, and after a birth date was corrected.
 enum LastDays {
-    /// Sends the right day for those of these children whose certificate has another, once. `issue` changes nothing else of a certificate
-    /// that exists. No person decides this, so the command is sent in the register's name.
+    /// Sends Ledger the right expiry date, once, for each of these children whose certificate has another.
+    ///
+    /// `issue` changes nothing else in an existing certificate. No person decides this, so the command is sent in the
+    /// register's name.
     static func correct(of children: [UUID], in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard !children.isEmpty else { return }
         let commands = try tx.records(

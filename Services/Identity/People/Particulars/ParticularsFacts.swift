@@ -37,7 +37,7 @@ enum ParticularsFacts {
             in: tx, outbox)
     }
 
-    /// Publishes a portion of the particulars that Journal has never been told; gives how many.
+    /// Publishes a batch of the particulars that Journal has not received yet, and returns their count.
     static func tellStored(limit: Int, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {
         let guardians = try tx.rows(
             """

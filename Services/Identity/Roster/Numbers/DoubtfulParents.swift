@@ -12,7 +12,10 @@ struct DoubtfulParents {
         let className: ClassName?
         var parents: [RosterPerson] = []
 
-        /// A second parent of the child's surname speaks for one of another, unless there is another mother or father.
+        /// Whether the adult is a plausible parent of the child by surname.
+        ///
+        /// Another surname passes if a listed parent shares the child's and the child has no other parent of this
+        /// gender.
         fileprivate func fits(_ adult: RosterPerson, beside listed: [RosterPerson]) -> Bool {
             let hasRival = (parents + listed).contains { $0.gender == adult.gender && $0.name != adult.name }
             return sharesSurname(with: adult) || !hasRival && listed.contains(where: sharesSurname)
@@ -29,22 +32,24 @@ struct DoubtfulParents {
         }
     }
 
-    /// A page that finds it in the report asks whether the parents are right.
+    /// The refusal text. When the report contains it, the page asks the user to confirm the parents.
     static let refusal: String =
         "The number %@ means %@, %@. If %@ is another child's parent, add a column «Ребёнок» with that child's surname and name."
 
-    /// By their numbers.
+    /// The children, keyed by list number.
     let children: [String: Child]
-    /// Whether some pupils have no number of the school, as those of a list whose count was passed over.
+    /// Whether some pupils have no number from the school, as after a list whose row counter was ignored.
     let hasUnnumbered: Bool
 
-    /// Whether a number could be a row's.
+    /// Returns whether a number could be a mere row counter: 1 to 9999, without leading zeros.
     static func isCount(_ number: String) -> Bool { Int(number).map { (1..<10_000).contains($0) && "\($0)" == number } ?? false }
 
-    /// A row that names another class is refused. Other parents are held back if the school has unnumbered pupils, if the names speak
-    /// against them, or if they do against most: the rest then agree by chance.
+    /// Refuses the doubtful parents' lines, and any line that names another class than the child's.
     ///
-    /// - Parameter isTrusted: whether somebody has checked those who would be held back.
+    /// A parent is doubtful if the school has unnumbered pupils, if the surname does not fit, or if most surnames do
+    /// not: the rest then fit by chance.
+    ///
+    /// - Parameter isTrusted: whether the user has confirmed the doubtful parents.
     func refuse(in understood: inout WhoIsMeant.Understood<GuardianLine>, isTrusted: Bool) {
         let lines = understood.lines
         let new: [(place: Int, child: Child)] = lines.indices.compactMap { place in

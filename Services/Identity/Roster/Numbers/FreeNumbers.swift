@@ -4,13 +4,14 @@ import Messaging
 import Postgres
 import Tables
 
-/// A list gives a new person the number of somebody who has left, or one that somebody brought from another school. The owner makes way
-/// and gets a made number, so that the list does not overwrite him.
+/// Frees numbers that a list gives to new people, if their owners have left or carried them from another school.
+///
+/// The former owner gets a generated number, so that the list does not overwrite them.
 struct FreeNumbers {
     let school: UUID
     let claims: [NumberClaim]
 
-    /// - Returns: what the report says of it.
+    /// Frees the numbers and returns the notes for the import report.
     @discardableResult
     func run(in tx: borrowing Transaction, _ outbox: Outbox) throws -> [Sentence] {
         let claims = Dictionary(claims.map { ($0.person.number, $0) }) { first, _ in first }

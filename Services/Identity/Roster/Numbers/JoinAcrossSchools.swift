@@ -3,15 +3,17 @@ import Kernel
 import Postgres
 import Tables
 
-/// The operator's files may number several schools through. Somebody whose number is new at a school is another school's person if number
-/// and name agree, and a pupil's birthday too. No page does this.
+/// Recognises people across schools in the operator's files, which may number several schools in one sequence.
+///
+/// A number new to a school means another school's person if number and name agree, and a pupil's birthday too. Imports
+/// from a page never do this.
 struct JoinAcrossSchools {
     let school: UUID
     let claims: [NumberClaim]
 
-    /// Gives them their numbers at the school.
+    /// Gives the recognised people their numbers at the school.
     ///
-    /// - Returns: what the report says of the adults. A pupil's move is told by ``ImportPupils``.
+    /// - Returns: the report's notes about the adults. ``ImportPupils`` reports a pupil's move.
     @discardableResult
     func run(in tx: borrowing Transaction) throws -> [Sentence] {
         let claims = Dictionary(claims.map { ($0.person.number, $0) }) { first, _ in first }

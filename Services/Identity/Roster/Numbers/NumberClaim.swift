@@ -3,15 +3,15 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom a line of a list names by a number.
+/// The person to whom a line of an imported list assigns a number, as the line describes them.
 struct NumberClaim: Sendable {
     let kind: String
     let person: RosterPerson
     var birthDate: Day?
     var contact = RosterContact()
-    /// Of a parent's child, where the line gives it.
+    /// For a parent, the child's list number if the line gives it.
     var childNumber: String?
-    /// Of a member of staff.
+    /// For a member of staff, the role's raw value.
     var role: String?
     var subject: String = ""
 
@@ -31,8 +31,10 @@ struct NumberClaim: Sendable {
         return owner.lastLine.hasPrefix(said) || (differences(from: owner.name) == 0 && (birthDate ?? owner.birthDate) == owner.birthDate)
     }
 
-    /// A marriage or a slip explains one other part of a name. But many are «Елена Сергеевна», so something else must then agree: a pupil's
-    /// birthday, or an adult's phone, e-mail or child.
+    /// Returns whether the line describes a different person than the number's owner.
+    ///
+    /// A marriage or a typo explains one differing part of a name. But many are «Елена Сергеевна», so something else
+    /// must then agree: a pupil's birthday, or an adult's phone, e-mail or child.
     ///
     /// - Parameter children: the numbers of the owner's children.
     func isAnother(than owner: NumberOwner, contact known: RosterContact, children: [String]) -> Bool {
@@ -42,7 +44,9 @@ struct NumberClaim: Sendable {
         return Set(contact.shown).isDisjoint(with: known.shown) && !children.contains { $0 == childNumber }
     }
 
-    /// A line may correct a pupil's birthday, one part of his name, or surname and patronymic after an adoption.
+    /// Returns whether the line is a plausible correction of this pupil.
+    ///
+    /// It may change the birthday, one part of the name, or surname and patronymic after an adoption.
     func corrects(pupil name: PersonName, born: Day?) -> Bool {
         guard birthDate == born else { return differences(from: name) == 0 }
         return differences(from: name) < 2 || person.name.given.foldedLine == name.given.foldedLine
@@ -57,7 +61,7 @@ struct NumberClaim: Sendable {
     }
 }
 
-/// Who has a number at a school.
+/// The person who holds a list number at a school.
 struct NumberOwner: Sendable {
     let id: UUID
     let number: String
@@ -66,7 +70,7 @@ struct NumberOwner: Sendable {
     let birthDate: Day?
     let lastLine: String
 
-    /// Of the person `p` and his number `n`.
+    /// The SQL columns to select, from the person `p` and the list number `n`.
     static let columns: SQL = "p.id, n.number, p.kind, p.surname, p.given_name, p.patronymic, p.birth_on, p.roster_line"
 }
 

@@ -17,7 +17,7 @@ enum OverwrittenPeople {
         }
     }
 
-    /// One line for each who is still at the school that took him.
+    /// Returns a line of text for each such person who is still at the school whose list claimed them.
     static func all(in tx: borrowing Transaction) throws -> [String] {
         try tx.records(
             """

@@ -5,10 +5,12 @@ import Tables
 
 /// Finds the school of each line about a guardian: a list of parents need not name it, and their numbers are those of their child's school.
 struct SchoolsOfChildren {
-    /// With the schools of its pupils known.
+    /// The imported lists, with each pupil's school already resolved.
     let roster: Roster
 
-    /// A line whose child is nowhere keeps an empty school, and is refused with the others that name no pupil.
+    /// Returns the guardians' lines with their schools filled in.
+    ///
+    /// A line whose child is not found keeps an empty school, and is refused later.
     func lines(in tx: borrowing Transaction) throws -> WhoIsMeant.Understood<GuardianLine> {
         let codes = Set(try RosterKnown.schools(in: tx).keys)
         let rows = Dictionary(roster.pupils.map { ("\($0.number) \($0.file)", $0.content.school) }) { first, _ in first }
@@ -43,7 +45,9 @@ struct SchoolsOfChildren {
         return understood
     }
 
-    /// By number, one school for each pupil who has it: that whose lists gave it, and of several his present one.
+    /// Returns, by list number, a school code for each stored pupil with that number.
+    ///
+    /// It is the school whose lists gave the number, or the pupil's present one if several did.
     private func storedSchools(in tx: borrowing Transaction) throws -> [String: Set<String>] {
         let rows = try tx.rows(
             """

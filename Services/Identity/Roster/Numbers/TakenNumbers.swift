@@ -27,10 +27,12 @@ struct TakenNumbers {
         let subjects: [String]
         let isRegistered: Bool
 
-        /// An adult's line may correct one part of the name while a phone, an e-mail, a child or a role stays. A role counts
-        /// only for somebody who has not registered, and where neither subject nor contacts contradict.
+        /// Returns whether a line describes this holder, possibly with corrections.
         ///
-        /// - Parameter listed: everybody of the list. Whom another line names is not corrected by this one, which is a twin's or a namesake's.
+        /// An adult's line may correct one part of the name while a phone, an e-mail, a child or a role stays. A role
+        /// counts only for an unregistered person, and if neither subject nor contacts contradict.
+        ///
+        /// - Parameter listed: everybody in the list. If another line names the holder, this one is a namesake's.
         func isMeant(by claim: NumberClaim, among listed: Set<Listed>) -> Bool {
             // The importer has its own answer to a number of another kind.
             if claim.kind != owner.kind || claim.agrees(with: owner) { return true }
@@ -69,7 +71,9 @@ struct TakenNumbers {
         understood.lines = kept
     }
 
-    /// Leavers and borrowers are left out: ``FreeNumbers`` lets them make way. A pupil without a class waits for his order.
+    /// Returns the present holders of these numbers, including pupils whose enrolment order is pending.
+    ///
+    /// Leavers and numbers carried from another school are omitted: ``FreeNumbers`` frees those.
     private func holders(of numbers: [String], in tx: borrowing Transaction) throws -> [String: Holder] {
         guard let id = try tx.first("select id from school where code = \(school)", as: UUID.self) else { return [:] }
         let holders = try tx.records(

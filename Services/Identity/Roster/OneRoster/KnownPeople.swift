@@ -3,10 +3,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a school knows of its people and OneRoster may not say. A line of a ZIP is completed by it, so that loading erases nothing.
+/// The stored data of a school's people, which fill the gaps of a OneRoster ZIP so that an import erases nothing.
 struct KnownPeople: Sendable {
     struct Person: Sendable {
-        /// Of the account that he has today.
+        /// The ID of the person's present account, after any merge.
         let id: UUID
         let number: String?
         let kind: String
@@ -14,7 +14,7 @@ struct KnownPeople: Sendable {
         let birthDate: Day?
         let className: ClassName?
         let room: String
-        /// As the school's lists last said it.
+        /// The contacts that the school's lists last gave.
         let contact: RosterContact
     }
 
@@ -24,14 +24,14 @@ struct KnownPeople: Sendable {
         let subject: String
     }
 
-    /// An account that was joined of two has both.
+    /// The people by account ID; a merged account has an entry for each original.
     private(set) var byID: [UUID: [Person]] = [:]
     private(set) var byNumber: [String: Person] = [:]
-    /// By guardian and child.
+    /// Each guardian's relation to a child, keyed by `[guardian, child]`.
     private(set) var relations: [[UUID]: String] = [:]
     private(set) var posts: [UUID: [Post]] = [:]
 
-    /// Of a school that has nobody.
+    /// Creates the empty value, for a school without people.
     init() {}
 
     init(of school: UUID, in transaction: borrowing Transaction) throws {

@@ -5,7 +5,7 @@ import Tables
 
 /// The lines of a roster that a ZIP of OneRoster gives (EX-3, EX-6). Each has the number of its row in `users.csv`.
 struct OneRosterPeople {
-    /// Stands behind the number of a member of staff in the number of a separate account as a parent, where he has one.
+    /// The suffix added to a staff member's number to form the number of their separate parent account, if any.
     static let parentSuffix = "-p"
 
     private let zip: OneRoster
@@ -19,7 +19,7 @@ struct OneRosterPeople {
     /// For the file of refused rows, which can be mended and brought as a list of pupils.
     private var rows: [Sheet.Row] = []
 
-    /// Somebody as a line names him, with what the school knows of him.
+    /// A person as a line describes them, with the school's stored record if there is one.
     private struct Named {
         let person: RosterPerson
         let known: KnownPeople.Person?
@@ -73,7 +73,7 @@ struct OneRosterPeople {
 
     // MARK: Pupils, parents, staff
 
-    /// - Returns: who he is, if the school knows him.
+    /// Adds or refuses a pupil's line, and returns the pupil's ID if the school already knows the pupil.
     private mutating func take(pupil user: OneRosterUser) -> UUID? {
         let before = identify(user, kind: "pupil")?.known
         let className = schoolClass(of: user, known: before?.className)
@@ -131,7 +131,9 @@ struct OneRosterPeople {
 
     // MARK: One user
 
-    /// - Returns: nil for somebody who is at the school already and stands in none of its lists, like a parent who came by a code.
+    /// Returns a user's list number and stored record.
+    ///
+    /// Returns nil for a known person without a number, such as a parent who registered by a code.
     private func identify(_ user: OneRosterUser, kind: String) -> (number: String, known: KnownPeople.Person?)? {
         // The school's own export names people by their identifiers here.
         if let own = UUID(uuidString: user.row.id).flatMap({ known.byID[$0] }) {
@@ -143,7 +145,7 @@ struct OneRosterPeople {
         return (number, known.byNumber[number].flatMap { ($0.kind == "pupil") == (kind == "pupil") ? $0 : nil })
     }
 
-    /// - Returns: nil where his row is refused or is not needed.
+    /// Returns the validated person of a user's row; nil if the row is refused or skipped.
     private mutating func named(_ user: OneRosterUser, kind: String) -> Named? {
         guard let (number, before) = identify(user, kind: kind) else {
             skip(user, Sentence("This person is at the school already, and stands in none of its lists."))
@@ -166,7 +168,7 @@ struct OneRosterPeople {
         return nil
     }
 
-    /// What cannot be read costs nobody his row.
+    /// Returns a user's phone and e-mail. An unreadable value is reported and skipped; the row is still imported.
     private mutating func contact(of user: OneRosterUser, known: KnownPeople.Person?) -> RosterContact {
         let phones = [user.row["sms"], user.row["phone"]].filter { !$0.isEmpty }
         let email = user.row["email"]

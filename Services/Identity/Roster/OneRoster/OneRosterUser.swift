@@ -11,14 +11,14 @@ struct OneRosterUser {
     }
 
     let row: OneRoster.Row
-    /// His row of `demographics.csv`.
+    /// The user's row of `demographics.csv`.
     let facts: OneRoster.Row?
     private(set) var isPupil = false
     private(set) var isParent = false
     private(set) var posts: [Post] = []
-    /// Roles that say no post of ours, as they are written.
+    /// The user's OneRoster roles that map to none of our posts, as written.
     private(set) var otherRoles: [String] = []
-    /// Whether he had a role that is over.
+    /// Whether the user has a role whose end date has passed.
     private(set) var hasEndedRole = false
     /// The classes of the type `homeroom` in which he learns.
     private(set) var homerooms: [OneRoster.Row] = []
@@ -34,10 +34,10 @@ struct OneRosterUser {
         [row[OneRosterFile.Extra.sex], facts?["sex"] ?? ""].lazy.compactMap { Gender(rawValue: $0.lowercased()) }.first
     }
 
-    /// As it is written; empty where no file has it.
+    /// The birth date as written; empty if no file has it.
     var birthDate: String { row[OneRosterFile.Extra.birthDate].isEmpty ? facts?["birthDate"] ?? "" : row[OneRosterFile.Extra.birthDate] }
 
-    /// Nil unless he has exactly one, and that is a number.
+    /// The user's grade; nil unless the row has exactly one and it is a number.
     var grade: Int? { row.list("grades").count == 1 ? Int(row["grades"]) : nil }
 
     /// All users of a ZIP, in its order, with the roles and enrollments that have not ended before a day.
@@ -57,7 +57,7 @@ struct OneRosterUser {
         }
     }
 
-    /// The class of which the title or the code of a class of OneRoster speaks.
+    /// Returns the school class named in the title or the code of a OneRoster class.
     static func className(of group: OneRoster.Row) -> ClassName? {
         let titles = [group["title"], group["classCode"]]
         let isHomeroom = group["classType"].lowercased() == "homeroom"

@@ -1,6 +1,8 @@
-/// What the forms do that ask for a new proof. It is read from the address, so that no request can call itself something else.
+/// Names the sensitive actions that require re-authentication.
+///
+/// The action is derived from the URL, so that a request cannot misdescribe itself.
 enum GraveAct {
-    /// English; the catalogue has the Russian. Nil for an act that this version does not know.
+    /// Returns the English title of the action at this URL; nil for one that this version does not know.
     static func title(at address: String) -> String? {
         // What follows /{service}/schools/{school}.
         let parts = address.prefix { $0 != "?" && $0 != "#" }.split(separator: "/").dropFirst(3).map(String.init)

@@ -4,7 +4,7 @@ import HTTPTypes
 import Postgres
 import Web
 
-/// Takes the answer to the question that any service asks before a grave act, and gives a token that says so.
+/// The route that re-authenticates a user before a sensitive action in any service, and renews the session token.
 struct ProofRoutes: Sendable {
     let cabinet: Cabinet
 

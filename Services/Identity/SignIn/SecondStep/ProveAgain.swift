@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Somebody who is signed in shows by his password or a code that it is still he. Guesses are counted as everywhere else.
+/// Re-authenticates a signed-in user by password or one-time code. Failed attempts are counted as at sign-in.
 struct ProveAgain: Sendable {
     let personID: UUID
     let sessionID: UUID

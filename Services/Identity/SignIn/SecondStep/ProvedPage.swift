@@ -1,6 +1,8 @@
 import Web
 
-/// The proof was right: one press repeats the request that waited. A redirection would carry the password to the other service.
+/// The page after a successful re-authentication, whose button repeats the interrupted request.
+///
+/// A redirect would carry the password to the other service.
 struct ProvedPage: Page {
     struct Value: Encodable, Sendable {
         let name: String
