@@ -3,7 +3,7 @@ import Events
 import Foundation
 import Postgres
 
-/// The parts of a person's file that depend on who reads it: he finds there what the cabinet lets him read.
+/// The queries for a person's data export, limited to what the portal lets the requesting user read.
 enum KeptRows {
     static func notices(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
         let isHis: SQL = "child_id = \(reading.person)"
@@ -12,14 +12,15 @@ enum KeptRows {
         return "select * from notice where \(isHis) and (id in (select unnest(\(shown)))) is true"
     }
 
-    /// The reader's own; that there was an alert says that something had happened.
+    /// Returns the query for the user's own alerts about readable notices, since an alert reveals that an event
+    /// occurred.
     static func alerts(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
         let reader = reading.viewer.personID
         let isTold: SQL = "id in (select notice_id from alert where person_id = \(reader) and \(reading.person) in (person_id, child_id))"
         return "select * from alert where person_id = \(reader) and notice_id = any(\(try readable(where: isTold, reading, in: tx)))"
     }
 
-    /// Only the content of a letter says which topics it told of, so its text as it was mailed is left empty.
+    /// Returns the query for the person's digests with redacted content; the mailed text cannot be, so it is empty.
     static func digests(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
         let kept = try tx.rows(
             "select id, content from digest where person_id = \(reading.person) and \(reading.isOwn) and content is not null",
@@ -43,7 +44,7 @@ enum KeptRows {
 
     static func thingsWithFiles(_ reading: KeptReading) -> SQL { "\(messageIDs(reading)) union all \(entryIDs(reading))" }
 
-    /// What he has written, and what lies in his box.
+    /// Returns the query for the IDs of the messages that the person wrote or has in the mailbox.
     private static func messageIDs(_ reading: KeptReading) -> SQL {
         """
         select id from message where written_by = \(reading.person) and \(reading.isOwn)
@@ -51,12 +52,12 @@ enum KeptRows {
         """
     }
 
-    /// What was said in his appeals, by him and to him.
+    /// Returns the query for the IDs of all entries in the person's appeals, including the answers.
     private static func entryIDs(_ reading: KeptReading) -> SQL {
         "select e.id from appeal_entry e join appeal a on a.id = e.appeal_id where a.written_by = \(reading.person) and \(reading.isOwn)"
     }
 
-    /// Decides without decoding the facts, so that the file holds a damaged notice too.
+    /// Returns the IDs of the notices that the user may read, without decoding facts, so damaged ones are included.
     private static func readable(where condition: SQL, _ reading: KeptReading, in tx: borrowing Transaction) throws -> [UUID] {
         let stored = try tx.records("select id, child_id, kind, audience, topic from notice where \(condition) and not ended") {
             try StoredNotice(

@@ -6,8 +6,9 @@ import Postgres
 import Service
 import Web
 
-/// Letters that a copy of the version before has left in tables of its own: they go into the queue under their own Message-ID, as
-/// soon as that copy has let go of them. It may serve on while the new ones start.
+/// The scheduled job that moves e-mails from the previous version's tables into the queue, keeping their Message-IDs.
+///
+/// An old instance may still run while new ones start, so an e-mail is moved only once its claim has ended.
 struct LettersOfBefore: RepeatedWork {
     static let name = "letters of the version before"
 

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What a letter about something that has just happened says, in both of its forms.
+/// The content of an alert e-mail, for both its HTML and its plain-text template.
 struct AlertLetter: Sendable {
     struct Line: Sendable {
         let time: String

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Saves what somebody is told at once, and his quiet hours.
+/// Saves a user's choice of instant alerts and quiet hours.
 struct ChooseAlerts: Sendable {
     struct Fields: Inputs {
         /// The ticked boxes, each naming a child, a kind and a channel; one that is not offered means nothing.

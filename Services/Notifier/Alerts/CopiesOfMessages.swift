@@ -4,11 +4,12 @@ import Kernel
 import Postgres
 import Web
 
-/// Whether copies of somebody's messages come by mail: the same choice as on «Подписка», asked on «Профиль – Мои данные», where MS-08 and
-/// NT-04 put it.
+/// The profile's fragment that switches e-mail copies of messages on or off (MS-08, NT-04).
+///
+/// It is the same choice as on «Подписка», shown on «Профиль – Мои данные».
 struct CopiesOfMessages: Encodable, Sendable {
     let isOn: Bool
-    /// Why none comes for now.
+    /// The explanation shown while the user has no address that copies could go to.
     let note: String?
 
     static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {

@@ -5,9 +5,9 @@ import Kernel
 import Postgres
 import Web
 
-/// What is known of some people who have alerts waiting by one channel.
+/// The waiting alerts of some people on one channel, with the data that decide whether and when to send them.
 struct DueAlerts: Sendable {
-    /// Empty unless the channel is e-mail.
+    /// Each recipient's language and unsubscribe token; empty unless the channel is e-mail.
     let readers: [UUID: MailReaders.Reader]
     let children: [UUID: ChildRecord]
     private let channel: AlertChannel
@@ -76,7 +76,7 @@ struct DueAlerts: Sendable {
 
     func zone(of person: UUID) -> SchoolZone { zones[person] ?? .moscow }
 
-    /// Where somebody is told of a notice: at an address that gets what the child's school tells.
+    /// Returns the person's address for a notice: one that may get alerts from the child's school.
     func address(of person: UUID, for notice: Notice) -> String? { reach.addresses[person]?.of(children[notice.childID]?.schoolID) }
 
     func words(for person: UUID, _ catalogue: Catalogue) -> Words {
@@ -85,7 +85,7 @@ struct DueAlerts: Sendable {
 
     enum Fate: Sendable, Equatable {
         case later(Date)
-        /// What is told, oldest first, and what nobody needs any more.
+        /// The notices to send now, oldest first, and the IDs of those to drop.
         case now([Notice], dropped: [UUID])
     }
 
@@ -120,7 +120,7 @@ struct DueAlerts: Sendable {
 }
 
 extension Notice {
-    /// The same with a mark told as the correction of an earlier value, or as new; nil if it has that value again.
+    /// Returns the notice with `earlier` as its mark's previous value; nil if the mark is back at that value.
     fileprivate func replacing(mark earlier: String?) -> Notice? {
         guard case .mark(var mark) = facts else { return self }
         guard mark.value != earlier else { return nil }
@@ -132,13 +132,13 @@ extension Notice {
 }
 
 extension AlertChannel {
-    /// Who can be told by a channel, and what.
+    /// The people whom a channel can reach, and at which addresses.
     struct Reach: Sendable {
         /// The people whom the channel reaches without an address.
         var direct: Set<UUID> = []
         var addresses: [UUID: Addresses] = [:]
 
-        /// Whether somebody gets what a school tells.
+        /// Returns whether the channel can deliver a school's alerts to the person.
         func gets(_ person: UUID, from school: UUID?) -> Bool { direct.contains(person) || addresses[person]?.of(school) != nil }
     }
 
@@ -151,7 +151,7 @@ extension AlertChannel {
         }
     }
 
-    /// Who of these people can be told by it, of one school at least.
+    /// Returns the people whom this channel can reach with the alerts of at least one school.
     func reached(_ people: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
         let found = try reach(people, in: tx)
         return found.direct.union(found.addresses.keys)
@@ -159,7 +159,7 @@ extension AlertChannel {
 }
 
 extension Language {
-    /// In which these people are written to.
+    /// Returns the language in which each of these people gets notifications.
     static func ofReaders(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Language] {
         let rows = try tx.rows("select person_id, language from contact where person_id = any(\(people))", as: UUID.self, String.self)
         return Dictionary(rows.map { person, language in (person, Language(rawValue: language) ?? .russian) }, uniquingKeysWith: { $1 })

@@ -4,8 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// When something happens to a child, whoever wants to be told gets an alert by each way he has chosen: in the transaction that writes the
-/// notice, so that neither is without the other.
+/// Queues an alert for each guardian and chosen channel when a notice about a child is written.
+///
+/// It runs in the notice's transaction, so that neither is stored without the other.
 enum PlanAlerts {
     /// An alert waits this long, so that events close in time share one letter or ping.
     static let gathering: TimeInterval = 60
@@ -18,7 +19,7 @@ enum PlanAlerts {
         let person: UUID
         let channel: AlertChannel
 
-        /// Nobody who waits for his child to arrive waits for what else may happen.
+        /// Whether the alert skips the gathering delay, as a phone alert of a child's entry or exit does.
         var isAtOnce: Bool { channel != .email && kind.isImmediate }
 
         var isHeld: Bool { kind == .marks }
@@ -31,7 +32,7 @@ enum PlanAlerts {
         let day: Day
     }
 
-    /// Breakfast and lunch that are not paid are told once: which of these notices tell of a child and day for the second time.
+    /// Returns the IDs of notices that repeat an unpaid meal of the same child and day, which is alerted only once.
     private static func toldOfUnpaid(_ notices: [Notice], in tx: borrowing Transaction) throws -> Set<UUID> {
         let unpaid = notices.filter(\.isUnpaidMeal).sorted { ($0.at, $0.id) < ($1.at, $1.id) }
         guard !unpaid.isEmpty else { return [] }
@@ -46,7 +47,9 @@ enum PlanAlerts {
         return Set(unpaid.filter { !told.insert(ChildsDay(child: $0.childID, day: $0.day)).inserted }.map(\.id))
     }
 
-    /// - Parameter isNews: whether a notice tells a person anything that he has not been told by a channel.
+    /// Queues the alerts for these notices.
+    ///
+    /// - Parameter isNews: whether a notice adds anything to what a person already got on a channel.
     static func plan(
         _ notices: [Notice], at now: Date, in tx: borrowing Transaction, isNews: (Notice, UUID, AlertChannel) -> Bool = { _, _, _ in true }
     ) throws {

@@ -7,8 +7,9 @@ import Postgres
 import Service
 import Web
 
-/// Makes letters of the alerts that are due (BY-13): one for everything that has gathered, nothing at night, nothing that is no longer
-/// true, old, or none of the reader's business any more.
+/// The scheduled job that turns due alerts into e-mails, one for all that have gathered (BY-13).
+///
+/// Alerts wait through quiet hours, and are dropped if outdated, expired or no longer open to the recipient.
 struct SendAlerts: RepeatedWork {
     static let name = "alerts"
 

@@ -4,9 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// What somebody wrote, or the school announced, as a letter or on the telephone to those who want it so (MS-08, NT-04).
+/// Sends copies of a message or announcement by e-mail, push or gateway to those who chose so (MS-08, NT-04).
 ///
-/// Nobody is woken by it, and whoever has read it in the cabinet before it went out gets none.
+/// Copies wait through quiet hours, and are withdrawn if the recipient reads the original in the portal first.
 struct SendCopies: Sendable {
     let pages: Pages
     let publicAddress: String
@@ -16,13 +16,13 @@ struct SendCopies: Sendable {
         let kind: LetterKind
         let title: String
         let text: String
-        /// Who says it.
+        /// The sender's name.
         let from: String
-        /// At which school it is said; nil for what goes to people of several.
+        /// The school that it comes from; nil if it goes to people of several schools.
         let school: UUID?
-        /// Where it stands in the cabinet, when not among messages or announcements.
+        /// The path of its page in the portal; nil for the usual page of a message or an announcement.
         var place: String?
-        /// Below the text, in the words of the reader.
+        /// Returns an optional note to put below the text, in the recipient's language.
         var note: @Sendable (Words) -> String? = { _ in nil }
 
         fileprivate var alert: AlertKind { kind == .announcement ? .announcements : .messages }
@@ -94,20 +94,20 @@ struct SendCopies: Sendable {
         try LetterQueue.add(letters, at: now, in: tx)
     }
 
-    /// Takes back what has not gone out: it was read in the cabinet, or is no more.
+    /// Withdraws unsent copies of these messages or announcements, once they are read in the portal or removed.
     static func withdraw(_ said: [UUID], from people: [UUID], in tx: borrowing Transaction) throws {
         try LetterQueue.withdraw(said.flatMap { one in people.map { letter(of: one, to: $0) } }, in: tx)
         try PingQueue.withdraw(said, from: people, in: tx)
     }
 }
 
-/// As the mail templates print it.
+/// The template data of an e-mail copy of a message or an announcement.
 private struct SaidLetter: Sendable {
     let subject: String
     let from: String
     let title: String
     let text: String
-    /// Outlook keeps no line break of a text.
+    /// The text split into lines, because Outlook drops a text's own line breaks.
     let lines: [String]
     let note: String?
     let button: String

@@ -5,11 +5,11 @@ import Kernel
 import Postgres
 import Web
 
-/// «Подписка» (NT-09): what somebody is told at once, how, and when he is left alone (NT-03 to NT-07, BY-13).
+/// The «Подписка» page, where a user chooses alerts, channels and quiet hours (NT-03 to NT-07, NT-09, BY-13).
 struct SubscriptionPage: Page {
     struct Box: Encodable, Sendable, Equatable {
         let value: String
-        /// For those who hear the page: «Маша: came and left, by mail».
+        /// The label for screen readers: «Маша: came and left, by mail».
         let words: String
         let isTicked: Bool
     }
@@ -27,7 +27,7 @@ struct SubscriptionPage: Page {
         let rows: [Row]
     }
 
-    /// A browser that tells the reader; `mark` is known to itself alone.
+    /// A browser with a working push subscription; only that browser can recognise `mark` as its own.
     struct Device: Encodable, Sendable, Equatable {
         let id: String
         let name: String
@@ -42,7 +42,7 @@ struct SubscriptionPage: Page {
     }
 
     struct Devices: Encodable, Sendable, Equatable {
-        /// Under which a browser lets itself be told.
+        /// The public VAPID key with which a browser subscribes.
         let key: String
         let hasAny: Bool
         let all: [Device]
@@ -52,23 +52,23 @@ struct SubscriptionPage: Page {
     static let template = "subscription/edit"
     let title: String
     let section = "letters"
-    /// When the evening letter comes; only for who gets one.
+    /// When the user's digest comes, as text; nil for a user without children.
     let evening: String?
     let parts: [Part]
     let fromField: Field
     let untilField: Field
     /// Consents without which no letter comes.
     let missing: [MissingConsent]
-    /// Why no letter comes.
+    /// The explanation shown when the user has no address that gets e-mail.
     let addressNote: String?
-    /// Why nothing comes through the gateway.
+    /// The explanation shown when the gateway has no phone number for the user.
     let phoneNote: String?
-    /// Nil where no push service is spoken to.
+    /// The user's push subscriptions; nil if web push is off.
     let devices: Devices?
     let done: String?
 }
 
-/// The ways of being told that this installation has.
+/// The alert channels that this installation has configured.
 struct OfferedChannels: Sendable {
     let all: [AlertChannel]
     /// What families call the operator's gateway.
@@ -166,13 +166,13 @@ extension SubscriptionPage {
         visit.viewer.isPupil ? [] : try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx).filter { !$0.hasLeft }
     }
 
-    /// What the reader may be told of each of his children; yesterday's grants too, for at a child's school it may still be yesterday.
+    /// Returns the user's access to each child. Grants that ended yesterday count, as the school's day may lag.
     static func sharings(of visit: Visit, in tx: borrowing Transaction) throws -> [UUID: Sharing] {
         let grants = try Directory.grants(of: [visit.viewer.personID], on: visit.today - 1, in: tx)
         return Dictionary(grants.map { ($0.childID, Sharing(guardianWith: $0.topics)) }, uniquingKeysWith: { $1 })
     }
 
-    /// What there is to be told of a child: nothing of what his school has not connected (SC-03), or what is closed to the reader.
+    /// Returns the alert kinds offered for a child, without unconnected modules (SC-03) or topics closed to the user.
     static func kinds(of child: ChildRecord, _ modules: [UUID: ConnectedModules], _ sharings: [UUID: Sharing]) -> [AlertKind] {
         AlertKind.ofChildren.filter { modules[child.schoolID]?.offers($0) != false && sharings[child.id]?.offers($0) == true }
     }
@@ -202,7 +202,7 @@ extension SubscriptionPage.Devices {
 }
 
 extension Visit {
-    /// Of remarks and comments only that is named which the reader is told of.
+    /// Returns the kind's name, narrowed to remarks or comments if the user may see only one of the two.
     fileprivate func name(of kind: AlertKind, for sharing: Sharing?) -> String {
         guard kind == .remarks, let sharing, sharing.remarks != sharing.diary else { return name(of: kind) }
         return sharing.remarks ? tr("Remarks") : tr("Comments")

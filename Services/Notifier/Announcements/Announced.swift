@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// To whom an announcement can be said, and what of it concerns somebody.
+/// The audiences that announcements can address, and those to which a person belongs.
 extension Audience {
     static let announced: [People] = [.guardians, .pupils, .classTeachers, .subjectTeachers, .staff]
 
@@ -18,12 +18,12 @@ extension Audience {
         return try all.union(ofStaff(reader.personID, Directory.roles(of: reader.personID, in: tx), at: now, in: tx))
     }
 
-    /// Those of a child's family; by his own name they keep what was said to his classes of earlier years.
+    /// Returns a child's family audiences: school, class, and the child, which keeps earlier classes' announcements.
     static func of(_ people: People, _ child: ChildRecord) -> [Audience] {
         [child.schoolID, child.classID, child.id].compactMap(\.self).map { Audience(people, $0) }
     }
 
-    /// Those of somebody who works at a school; a subject teacher belongs to the classes whose pupils he teaches.
+    /// Returns a staff member's audiences; a subject teacher belongs to the classes that they teach.
     static func ofStaff(_ person: UUID, _ roles: [RoleHeld], at now: Date, in tx: borrowing Transaction) throws -> Set<Audience> {
         var all = Set(
             roles.flatMap { held in

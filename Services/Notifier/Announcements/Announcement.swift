@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Something that a school tells many at once (MS-09, MS-11), as one reader finds it.
+/// A school's announcement, with one user's read and confirmation state (MS-09, MS-11).
 struct Announcement: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
@@ -57,7 +57,7 @@ extension Announcement {
         try found("a.id = \(id)", by: reader, in: tx).first
     }
 
-    /// What a reader is told, newest first, old ones too.
+    /// Returns the announcements addressed to a user, including expired ones, newest first.
     static func all(for audiences: Set<Audience>, by reader: UUID, in tx: borrowing Transaction) throws -> [Announcement] {
         try found(isFor(audiences, reader), by: reader, in: tx)
     }
@@ -72,7 +72,7 @@ extension Announcement {
         try found("\(isFor(audiences, reader)) and \(isOpen(on: today))", by: reader, in: tx)
     }
 
-    /// How many of them there are.
+    /// Returns the number of current announcements that a user has yet to read or confirm.
     static func countOpen(for audiences: Set<Audience>, by reader: UUID, on today: Day, in tx: borrowing Transaction) throws -> Int {
         try tx.first(
             """
@@ -81,14 +81,14 @@ extension Announcement {
             """, as: Int.self) ?? 0
     }
 
-    /// What somebody has written, and what was written in schools that he answers for.
+    /// Returns the announcements written by `author`, and all those of the given schools.
     static func written(by author: UUID, orIn schools: [UUID], in tx: borrowing Transaction) throws -> [Announcement] {
         try found("a.written_by = \(author) or a.school_id = any(\(schools))", by: author, in: tx)
     }
 
-    /// What was published after one moment and up to another in some schools and is still news: for letters.
+    /// Returns the current announcements that these schools published within an interval, for digests.
     ///
-    /// - Parameter orAsking: also the earlier ones that ask for a confirmation.
+    /// - Parameter orAsking: whether to include earlier ones that ask for a confirmation.
     static func published(
         in schools: [UUID], after since: Date, orAsking: Bool, upTo until: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> [Announcement] {
@@ -116,7 +116,7 @@ extension Announcement {
             """)
     }
 
-    /// Nobody is told of it any more; its author still finds it.
+    /// Withdraws an announcement from its audiences; its author still sees it.
     static func withdraw(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("update announcement set withdrawn_at = \(now) where id = \(id) and withdrawn_at is null")
     }
@@ -138,7 +138,7 @@ extension Announcement {
         let isConfirmed: Bool
     }
 
-    /// Everybody whom it is said to today, but its author.
+    /// Returns everybody in the announcement's audiences today, except its author.
     func people(on today: Day, in tx: borrowing Transaction) throws -> [UUID] {
         let members = try AudienceMembers(of: audiences, on: today, in: tx)
         return Set(audiences.flatMap(members.of).map(\.personID)).subtracting([writtenBy]).sorted()

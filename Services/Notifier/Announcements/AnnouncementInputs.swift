@@ -4,11 +4,11 @@ import Web
 
 /// The fields of an announcement.
 struct AnnouncementInputs: Inputs {
-    /// The first of the writer's, where none is named.
+    /// The school; if omitted, the author's first.
     let school = Input.identifier("school", .tr("School")).optional
     let people = Input.choice("people", of: Audience.People.allCases).many
         .checked(.tr("Choose whom it is for.")) { people, _ in !people.isEmpty }
-    /// None means all of the writer's.
+    /// The chosen classes; none means all that the author may address.
     let classes = Input.identifier("class").many
     let headline = Input.headline(.tr("Headline"), hint: .tr("What it is about: it stands in lists and letters."))
         .ifEmpty(.tr("Write what it is about."))
@@ -24,7 +24,7 @@ extension Input<String> {
         line("headline", label, maximumLength: 120, hint: hint).ifEmpty(.tr("Write a headline."))
     }
 
-    /// What stands below such a title.
+    /// Returns the input for the text of an announcement, a news story or an event.
     static func body(_ label: Phrase, hint: Phrase? = nil) -> Input {
         text("text", label, maximumLength: 4_000, hint: hint).ifEmpty(.tr("Write what you have to say."))
     }

@@ -5,21 +5,21 @@ import Kernel
 import Postgres
 import Web
 
-/// One announcement. Whoever it is for has read it by opening it.
+/// The page of one announcement; opening it marks it as read for an addressee.
 struct AnnouncementPage: Page {
     static let template = "announcements/show"
     let title: String
     let section = "announcements"
     let note: String
-    /// To whom it is said.
+    /// The audiences, as text.
     let people: String
     let text: String
-    /// Where «Read» goes; none where it is not asked for, or was said.
+    /// The URL that the «Read» button posts to; nil if no confirmation is asked for, or it is already given.
     let confirmation: String?
-    /// What stands on the button: Russian says it otherwise of a woman.
+    /// The label of the «Read» button, which in Russian depends on the user's gender.
     let read: String
     let confirmed: String?
-    /// For whoever may know who has read it.
+    /// The URL of the list of readers; nil unless the user may see it.
     let readers: String?
     let withdrawal: Confirmation?
     let withdrawn: String?
@@ -50,12 +50,12 @@ extension AnnouncementPage {
             done: visit.isAsked(.done) ? visit.tr("It is published.") : nil)
     }
 
-    /// An announcement with what it is to its reader; *not found* for everybody else.
+    /// An announcement with the user's relation to it; throws `Problem.notFound` if the user may not see it.
     struct Found: Sendable {
         let announcement: Announcement
-        /// It is said to him.
+        /// Whether the user is one of its addressees.
         let isTold: Bool
-        /// He wrote it, or answers for the school.
+        /// Whether the user wrote it or may announce to its whole school.
         let isOwn: Bool
         let isWoman: Bool
         let people: String

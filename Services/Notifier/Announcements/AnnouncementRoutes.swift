@@ -2,7 +2,7 @@ import Directory
 import Postgres
 import Web
 
-/// Announcements: everybody reads those that are said to him; the school's heads and the class teacher write.
+/// The routes of announcements: everybody reads their own, and the school's heads and class teachers write them.
 struct AnnouncementRoutes: Sendable {
     let database: Database
     let catalogue: Catalogue

@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// What the school has said to the reader, and what he has said himself (MS-09, MS-11).
+/// The list of announcements that the user has received or written (MS-09, MS-11).
 struct AnnouncementsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: UUID
         let title: String
-        /// Who says it, and when.
+        /// The time of publication and the author.
         let note: String
         let address: String
         /// Not opened yet.
@@ -25,7 +25,7 @@ struct AnnouncementsPage: Page {
     let title: String
     let section = "announcements"
     let tabs: LinkRow
-    /// What one of the staff should see to: whoever has no children has no home page.
+    /// A staff member's open tasks, shown here because a user without children has no home page.
     let errands: [WaitsForReader]
     let news: [Row]
     let past: [Row]
@@ -95,7 +95,7 @@ extension AnnouncementsPage {
     }
 }
 
-/// Who says something, as a reader finds him: «Ветрова Анна Михайловна, завуч».
+/// Formats authors with their role, such as «Ветрова Анна Михайловна, завуч».
 struct AuthorNames: Sendable {
     private let people: [UUID: PersonRecord]
     private let roles: [UUID: [RoleHeld]]

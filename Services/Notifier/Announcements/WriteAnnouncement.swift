@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What is done with announcements: written, read, confirmed, taken back.
+/// The handlers that publish, open, confirm and withdraw announcements.
 struct WriteAnnouncement: Sendable {
     let database: Database
     let copies: SendCopies
@@ -38,7 +38,7 @@ struct WriteAnnouncement: Sendable {
         return .seeOther(Routes.address("/notifier/announcements/{announcement}", id, query: ["done": 1]))
     }
 
-    /// The chosen classes; none chosen is the whole school, or all classes of whoever has only some.
+    /// Returns the school and the places to address: the chosen classes, else the school or all the author's classes.
     private static func place(
         _ chosen: Set<UUID>, at named: UUID?, among places: AnnouncementPlaces
     ) throws -> (school: UUID, places: [UUID]) {
@@ -55,7 +55,7 @@ struct WriteAnnouncement: Sendable {
         return (first.schoolID, classes.map(\.id))
     }
 
-    /// The announcement of the visit's address. Whoever it is for has read it by opening it.
+    /// Returns the announcement in the request's path, and marks it as read if the user is an addressee.
     static func open(by visit: Visit, _ database: Database) async throws -> AnnouncementPage.Found {
         let id = try visit.uuid("announcement")
         let found = try await database.read { try AnnouncementPage.Found(id, for: visit, in: $0) }

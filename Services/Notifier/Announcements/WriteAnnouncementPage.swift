@@ -19,7 +19,7 @@ struct WriteAnnouncementPage: Page {
     let section = "announcements"
     let people: [Box]
     let wrongPeople: String?
-    /// None where there is nothing to choose.
+    /// The checkboxes of the classes; empty if the author has only one.
     let classes: [Box]
     let wrongClasses: String?
     let hasClasses: Bool
@@ -60,9 +60,9 @@ extension WriteAnnouncementPage {
     }
 }
 
-/// Where somebody may announce something.
+/// The schools and classes that a user may address in an announcement.
 struct AnnouncementPlaces: Sendable {
-    /// Those that he may speak to as a whole.
+    /// The schools that the user may address as a whole.
     let schools: [SchoolRecord]
     let classes: [ClassRecord]
 
@@ -75,6 +75,6 @@ struct AnnouncementPlaces: Sendable {
         classes = whole + own.filter { one in !whole.contains { $0.id == one.id } }.sorted { $0.name < $1.name }
     }
 
-    /// Who can be spoken to: a class teacher speaks to families and to those who teach his class.
+    /// The kinds of people the user may address; a class teacher only families and the class's teachers.
     var kinds: [Audience.People] { schools.isEmpty ? [.guardians, .pupils, .subjectTeachers] : Audience.announced }
 }

@@ -2,15 +2,15 @@ import Events
 import Foundation
 import Kernel
 
-/// People who are spoken to together: the parents of a class, the teachers of a child, the specialists of a school.
+/// A group of addressees, such as the parents of a class, a child's teachers or a school's specialists.
 ///
-/// Who they are is asked when it matters: whoever comes to the class tomorrow belongs to it then, whoever left does not.
+/// Membership is resolved on use: whoever joins the class tomorrow belongs to it then, and whoever left does not.
 struct Audience: Sendable, Hashable, Codable {
     enum People: String, Sendable, Codable, CaseIterable {
         case guardians, pupils
-        /// By what they are at a school or in a class.
+        /// Staff selected by the role that they hold at a school or in a class.
         case classTeachers, subjectTeachers, staff
-        /// Of a class or another group: whoever answers for it or teaches it.
+        /// Everybody who leads or teaches a class or another group.
         case teachers
         case administration, specialists
         /// Everybody who works at a school.
@@ -33,7 +33,7 @@ struct Audience: Sendable, Hashable, Codable {
     }
 
     let people: People
-    /// A school, a class or another group; of a pupil's own parents himself.
+    /// The ID of a school, a class or another group; or of a pupil, to address that pupil's own family.
     let place: UUID
 
     init(_ people: People, _ place: UUID) {
@@ -41,7 +41,7 @@ struct Audience: Sendable, Hashable, Codable {
         self.place = place
     }
 
-    /// As it is kept, and asked for in a form.
+    /// The audience as a string, for storage and for form values.
     var key: String { "\(people.rawValue) \(place.text)" }
 
     init?(key: String) {

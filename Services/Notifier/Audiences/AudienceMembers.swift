@@ -7,15 +7,15 @@ import Postgres
 extension Audience {
     struct Member: Sendable, Hashable {
         let personID: UUID
-        /// Of a guardian: for whom he answers.
+        /// For a guardian, the child through whom they belong to the audience.
         var childID: UUID?
-        /// Of a teacher: what he teaches there.
+        /// For a teacher, the subjects taught in the audience's group.
         var subjects: [String] = []
-        /// Of a teacher: whether he is the class teacher there.
+        /// For a teacher, whether they are the class teacher of the audience's class.
         var isClassTeacher = false
     }
 
-    /// Who it is today. Of several audiences `AudienceMembers` tells it at once.
+    /// Returns the audience's members on a day. For several audiences, `AudienceMembers` reads them together.
     func members(on today: Day, in tx: borrowing Transaction) throws -> [Member] {
         try AudienceMembers(of: [self], on: today, in: tx).of(self)
     }
@@ -29,11 +29,11 @@ struct AudienceMembers: Sendable {
     }
 
     let places: AudiencePlaces
-    /// By place.
+    /// The pupils of each place.
     private let pupils: [UUID: [ChildRecord]]
-    /// By child.
+    /// The guardians of each child.
     private let guardians: [UUID: [UUID]]
-    /// By place.
+    /// The teachers of each place.
     private let teachers: [UUID: [GroupTeacher]]
     /// Everybody who works at the schools whose staff was asked for.
     private let holders: [Holder]
@@ -55,7 +55,7 @@ struct AudienceMembers: Sendable {
         holders = try Self.holders(at: Set(staff.compactMap(places.school)).sorted(), in: tx)
     }
 
-    /// Who one of the audiences is; a guardian once for each child.
+    /// Returns the members of one of the audiences; a guardian appears once for each child.
     func of(_ audience: Audience) -> [Audience.Member] {
         let place = audience.place
         switch audience.people {
@@ -78,7 +78,7 @@ struct AudienceMembers: Sendable {
         }
     }
 
-    /// Of an audience of pupils or of their guardians.
+    /// Returns the pupils behind an audience of pupils or of guardians.
     func pupils(of audience: Audience) -> [ChildRecord] { pupils[audience.place] ?? [] }
 
     /// By person, the roles at the school of an audience of staff.

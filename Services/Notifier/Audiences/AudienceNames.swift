@@ -21,10 +21,10 @@ struct AudienceNames: Sendable {
         groups = places.groups.mapValues(\.title)
     }
 
-    /// Nil for a whole school.
+    /// Returns the name of the audience's class or group; nil for a whole school.
     func place(of audience: Audience) -> String? { classes[audience.place]?.text ?? groups[audience.place].map { "«\($0)»" } }
 
-    /// Of one: «Parents, 7 «Б»»; of a whole school only who they are.
+    /// Returns an audience's name, such as «Parents, 7 «Б»»; for a whole school, only the kind of people.
     func name(of audience: Audience, _ visit: Visit) -> String {
         [visit.name(of: audience.people), place(of: audience)].compactMap(\.self).joined(separator: ", ")
     }
@@ -38,7 +38,7 @@ struct AudienceNames: Sendable {
 }
 
 extension Visit {
-    /// What people are called who are spoken to together.
+    /// Returns the translated name of a kind of addressees.
     func name(of people: Audience.People) -> String {
         switch people {
         case .guardians: tr("Parents")

@@ -2,15 +2,15 @@ import Directory
 import Foundation
 import Postgres
 
-/// What the places of some audiences are: groups, single pupils or schools.
+/// Resolves the place IDs of some audiences into groups, single pupils and schools.
 struct AudiencePlaces: Sendable {
-    /// Classes too.
+    /// The places that are groups, including whole classes.
     let groups: [UUID: GroupRecord]
     /// Pupils whose own parents are an audience.
     let children: [UUID: ChildRecord]
     let schools: Set<UUID>
 
-    /// People who are always those of a whole school, so that nobody has to ask what their place is.
+    /// The kinds of people whose place is always a school, and so needs no lookup.
     private static let ofSchools: Set<Audience.People> = [.administration, .specialists, .colleagues]
 
     /// - Parameter pupil: who is known to be a pupil, so that he is not looked for among groups.
@@ -24,7 +24,7 @@ struct AudiencePlaces: Sendable {
         schools = known.union(try Directory.schools(others, in: tx).map(\.id))
     }
 
-    /// Whose people they are; nil where their place is there no more.
+    /// Returns the school of an audience; nil if its place no longer exists.
     func school(of audience: Audience) -> UUID? {
         let place = audience.place
         return groups[place]?.schoolID ?? children[place]?.schoolID ?? (schools.contains(place) ? place : nil)

@@ -5,21 +5,21 @@ import Kernel
 import Postgres
 import Web
 
-/// People as those who write to each other find them: by name and by what they are at school. Nobody's telephone or address is among it.
+/// The names and school roles by which senders and recipients are shown; never phones or addresses.
 struct Correspondents: Sendable {
     private let people: [UUID: PersonRecord]
     private let roles: [UUID: [RoleHeld]]
     /// A guardian's children; for a pupil, himself.
     private let children: [UUID: [ChildRecord]]
 
-    /// As they are known at the schools with which the reader has to do.
+    /// Reads the people as they are known at the schools to which the user belongs.
     init(of ids: Set<UUID>, for visit: Visit, in tx: borrowing Transaction) throws {
         let reader = visit.viewer.personID
         let schools = try Directory.belonging(of: [reader], on: visit.today, in: tx)[reader] ?? []
         try self.init(of: ids, at: schools, on: visit.today, in: tx)
     }
 
-    /// As they are known at these schools: their work and their children elsewhere are nobody's business there.
+    /// Reads the people as they are known at these schools, omitting their roles and children elsewhere.
     init(of ids: Set<UUID>, at schools: Set<UUID>, on today: Day, in tx: borrowing Transaction) throws {
         let people = try Directory.people(Array(ids), in: tx)
         let roles = try Directory.roles(of: ids, in: tx).mapValues { $0.filter { schools.contains($0.schoolID) } }
@@ -37,7 +37,7 @@ struct Correspondents: Sendable {
         self.children = children
     }
 
-    /// By their names alone.
+    /// Creates a value with names only, without roles or children.
     init(named people: [UUID: PersonRecord]) { (self.people, roles, children) = (people, [:], [:]) }
 
     /// The pupils or staff of an audience as they are known at its school, from what was read with its members.
@@ -51,10 +51,10 @@ struct Correspondents: Sendable {
         children = pupils.filter { isOpenToGuests || $0.value.schoolID == school }.mapValues { [$0] }
     }
 
-    /// Whoever is forgotten has no name any more.
+    /// Returns a person's full name, or a placeholder if the person was erased.
     func name(_ id: UUID, _ visit: Visit) -> String { people[id]?.name.full ?? visit.tr("somebody who is no more here") }
 
-    /// «завуч», «7 «Б»», «Ким Маша, 7 «Б»»; nil when nothing is known.
+    /// Returns a person's roles, class or children: «завуч», «7 «Б»», «Ким Маша, 7 «Б»»; nil if none is known.
     func what(_ id: UUID, _ visit: Visit) -> String? {
         let own = children[id] ?? []
         let all: [String]

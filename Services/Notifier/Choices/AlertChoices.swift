@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What some people have chosen to be told at once, and how (BY-13): adult by child by kind by channel.
+/// The stored alert choices of some people, each for one adult, child, kind and channel (BY-13).
 struct AlertChoices: Sendable {
     private struct Key: Hashable {
         let person: UUID
@@ -29,7 +29,9 @@ struct AlertChoices: Sendable {
     /// What anybody has chosen about these children.
     init(about children: [UUID], in tx: borrowing Transaction) throws { try self.init("child_id = any(\(children))", in: tx) }
 
-    /// - Parameter child: the person himself for alerts that concern no child.
+    /// Returns whether an alert is on, by choice or by default.
+    ///
+    /// - Parameter child: the person's own ID for alerts that concern no child.
     func isOn(_ kind: AlertKind, by channel: AlertChannel, for person: UUID, about child: UUID) -> Bool {
         chosen[Key(person: person, child: child, kind: kind.rawValue, channel: channel.rawValue)] ?? kind.isOn(by: channel)
     }
@@ -49,7 +51,7 @@ struct AlertChoices: Sendable {
 }
 
 extension QuietHours {
-    /// Those of some people; whoever has chosen none has the usual ones.
+    /// Returns each person's quiet hours, or the default ones if none are chosen.
     static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: QuietHours] {
         let rows = try tx.rows(
             """

@@ -1,7 +1,7 @@
 import Events
 import Foundation
 
-/// What somebody can be told at once (NT-03, NT-05): kinds of happenings, as parents tell them apart.
+/// The kinds of instant alert that a user can switch on and off (NT-03, NT-05).
 enum AlertKind: String, Sendable, CaseIterable {
     case passages, absences, marks, remarks, meals, money, books
     /// What organisations of supplementary education do with the child's certificate (BY-20).
@@ -14,7 +14,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     static let ofChildren: [AlertKind] = [.passages, .absences, .lessons, .marks, .remarks, .meals, .money, .books, .contracts]
     static let ofOneself: [AlertKind] = [.messages, .announcements]
 
-    /// Nil for what is only told in the evening.
+    /// Creates the alert kind for a kind of notice; nil for one that appears only in the digest.
     init?(_ notice: Notice.Kind) {
         switch notice {
         case .entered, .left: self = .passages
@@ -30,7 +30,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// A meal that is eaten and not paid is about money: that comes by letter, as long as nobody has chosen otherwise.
+    /// Creates the alert kind for a notice. An unpaid meal counts as `money`, which is e-mailed by default.
     init?(_ notice: Notice) {
         if notice.isUnpaidMeal { self = .money } else { self.init(notice.kind) }
     }
@@ -67,14 +67,14 @@ enum AlertKind: String, Sendable, CaseIterable {
     }
 }
 
-/// How somebody is told (NT-06).
+/// The channel by which an alert is delivered (NT-06).
 enum AlertChannel: String, Sendable, CaseIterable {
     case cabinet, email
-    /// By the browser of a telephone or computer, closed or not.
+    /// Web push to the browser of a phone or computer, even while it is closed.
     case push
-    /// By what the operator has behind his gateway: SMS, or a messenger.
+    /// The operator's gateway, which forwards texts as SMS or to a messenger.
     case gateway
 
-    /// Those that something is sent by.
+    /// The channels that actually send something: all but the portal itself.
     static let sending: [AlertChannel] = [.email, .push, .gateway]
 }

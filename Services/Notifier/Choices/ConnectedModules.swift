@@ -13,7 +13,7 @@ struct ConnectedModules: Sendable, Equatable {
 
     init(_ names: [String]) { self.names = names }
 
-    /// By school; unknown schools are left out.
+    /// Returns the connected modules of each school; unknown schools are omitted.
     static func of(_ schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: ConnectedModules] {
         let known = try Directory.schools(Array(Set(schools)), in: tx).map { ($0.id, ConnectedModules($0.modules)) }
         return Dictionary(known, uniquingKeysWith: { first, _ in first })

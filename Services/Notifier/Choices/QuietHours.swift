@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 
-/// When somebody is not disturbed: what happens then is told when they are over, if it is still true.
+/// The daily hours in which a user gets no alerts; those still valid afterwards are sent then.
 struct QuietHours: Sendable, Equatable {
     let from: TimeOfDay
     let until: TimeOfDay
@@ -9,12 +9,12 @@ struct QuietHours: Sendable, Equatable {
     /// For whoever has chosen none: nobody wants letters about school at night.
     static let usual = QuietHours(from: TimeOfDay(hour: 22, minute: 0) ?? .midnight, until: TimeOfDay(hour: 7, minute: 0) ?? .midnight)
 
-    /// They may go over midnight; the same hour twice is none.
+    /// Returns whether a time is quiet. The hours may span midnight; equal bounds mean no quiet hours.
     func contains(_ time: TimeOfDay) -> Bool {
         from <= until ? from <= time && time < until : from <= time || time < until
     }
 
-    /// The first moment from which somebody may be told.
+    /// Returns `moment`, or the end of the quiet hours if it falls within them.
     func next(after moment: Date, in zone: SchoolZone) -> Date {
         let time = zone.timeOfDay(of: moment)
         guard contains(time) else { return moment }

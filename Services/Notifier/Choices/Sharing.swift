@@ -14,11 +14,11 @@ struct Sharing: Sendable, Equatable, Codable {
     var meals = false
     var purchases = false
     var money = false
-    /// Nil in letters that were frozen before it was told of.
+    /// Whether the user may see the child's certificate; nil in digests stored before this field existed.
     var certificate: Bool?
-    /// Whether he may tell the school of an absence; nil in letters, which do not offer it.
+    /// Whether the user may send absence notes; nil for e-mails, which do not offer it.
     var tellsAbsence: Bool?
-    /// Whether he may read why the budget pays for meals; nil in letters, which never say it.
+    /// Whether the user may read why the budget pays for meals; nil for e-mails, which never say it.
     var benefitGrounds: Bool?
 
     private static let ofGuardians: Set<Notice.Kind> = [.remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment]
@@ -41,7 +41,7 @@ struct Sharing: Sendable, Equatable, Codable {
         }
     }
 
-    /// A notice that he is shown, without what it says of a closed topic.
+    /// Returns a visible notice without the details that belong to topics closed to the user.
     func told(_ notice: Notice) -> Notice {
         var told = notice
         switch notice.facts {
@@ -56,7 +56,7 @@ struct Sharing: Sendable, Equatable, Codable {
         return told
     }
 
-    /// Whether he can choose to be told of this at once; of nothing else he is.
+    /// Returns whether the user may subscribe to this kind of alert; no other kind is ever sent.
     func offers(_ kind: AlertKind) -> Bool {
         switch kind {
         case .passages, .absences: attendance
@@ -77,7 +77,7 @@ struct Sharing: Sendable, Equatable, Codable {
         self.init(of: viewer, for: child, by: powers)
     }
 
-    /// Asked topic by topic of the one decision.
+    /// Creates the access from a user's already resolved powers over the child.
     init(of viewer: Viewer, for child: UUID, by powers: Powers) {
         isPupil = viewer.isPupil && viewer.personID == child
         diary = powers.may(.seeDiary, child)
@@ -91,14 +91,14 @@ struct Sharing: Sendable, Equatable, Codable {
         benefitGrounds = powers.may(.seeBenefitGrounds, child)
     }
 
-    /// Whether it opens everything that another one opened.
+    /// Returns whether this access includes every topic that `other` includes.
     func covers(_ other: Sharing) -> Bool {
         let topics: [KeyPath<Sharing, Bool>] = [\.diary, \.remarks, \.attendance, \.meals, \.purchases, \.money]
         return isPupil == other.isPupil && (certificate == true || other.certificate != true)
             && topics.allSatisfy { self[keyPath: $0] || !other[keyPath: $0] }
     }
 
-    /// What a guardian's letter may tell.
+    /// Creates the access that applies to a guardian's e-mails and alerts, from the granted topics.
     init(guardianWith topics: Set<Topic>) {
         diary = topics.contains(.diary)
         remarks = topics.contains(.remarks)

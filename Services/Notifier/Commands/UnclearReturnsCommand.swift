@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Service
 
-/// `notifier unclear-returns`: what came into the mailbox of returns and was not understood.
+/// `notifier unclear-returns`: prints the messages in the bounce mailbox that could not be interpreted.
 struct UnclearReturnsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "unclear-returns", abstract: "Show what came into the mailbox of returns and was not understood, the newest first.")

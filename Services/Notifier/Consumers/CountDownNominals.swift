@@ -7,8 +7,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Until a certified programme is chosen, a certificate pays less with every month (SE-03). Parents read of it in the evening letter six,
-/// three and one day before: as of a contract that can still be refused, on days 1, 4 and 6 of the last seven (BY-20).
+/// The scheduled job that warns parents that a certificate pays less each month until a programme is chosen (SE-03).
+///
+/// The digest says so six, three and one day before the month ends: on days 1, 4 and 6 of its last seven, as for a
+/// contract that can still be refused (BY-20).
 struct CountDownNominals: RepeatedWork {
     static let name = "nominals that shrink"
     private static let hours = 9..<20
@@ -37,7 +39,7 @@ struct CountDownNominals: RepeatedWork {
         }
     }
 
-    /// The day of the countdown that has come last in this month; nil before its last week.
+    /// Returns the latest warning day reached in this month; nil before the month's last week.
     static func step(on today: Day) -> Day? {
         let last = lastDay(ofMonthWith: today)
         return CountDownProlongations.steps.map { last - 7 + $0 }.last { $0 <= today }

@@ -6,12 +6,13 @@ import Logging
 import Postgres
 import Service
 
-/// A prolonged contract takes effect by itself unless the family refuses it within seven days (SE-17). So that nobody is caught by it,
-/// parents are told again on the first, the fourth and the sixth of them (BY-20).
+/// The scheduled job that reminds parents of a prolonged contract on days 1, 4 and 6 (BY-20).
+///
+/// Such a contract takes effect by itself unless the family refuses it within seven days (SE-17).
 struct CountDownProlongations: RepeatedWork {
     static let name = "prolonged contracts"
     static let steps = [1, 4, 6]
-    /// Nobody decides about a contract at night; and what is told in the morning is in the evening letter too.
+    /// The earliest hour for reminders: not at night, and in time for that day's digest.
     private static let firstHour = 9
 
     let database: Database

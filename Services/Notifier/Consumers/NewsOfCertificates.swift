@@ -5,11 +5,11 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What parents hear from Ledger about a certificate: the keeper's answer, and every use of its money (BY-20).
+/// Writes parents' notices of a certificate: the keeper's answer, and every use of its money (BY-20).
 ///
-/// Ledger says a whole state at each change, also at each month's payment. So a piece of news is told once, by its identifier.
+/// Ledger publishes the full state at each change, including monthly payments, so notices are deduplicated by ID.
 enum NewsOfCertificates {
-    /// An answer of the keeper that is older is no news, though it still stands in the state.
+    /// The age in days beyond which a keeper's answer raises no notice, though events still carry it.
     private static let freshDays = 7
 
     static func tell(_ heard: Received<CertificateAccountChanged>, in tx: borrowing Transaction) throws {
@@ -36,7 +36,10 @@ enum NewsOfCertificates {
         for notice in notices where !known.contains(notice.id) { try NotifierHearings.tell([heard], in: tx) { _ in notice } }
     }
 
-    /// Every contract has one notice that stands while its split waits, is ended otherwise, and holds the version that was heard.
+    /// Writes the notices of a contract's funding.
+    ///
+    /// Each contract has one notice that is active only while its price split awaits consent, and that records the last
+    /// consumed version.
     static func tell(_ heard: Received<FundingChanged>, in tx: borrowing Transaction) throws {
         let funding = heard.event
         let day = try Directory.zone(of: funding.organisationID, in: tx).day(of: heard.time)

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What parents hear of a child's place at an organisation of supplementary education (SE-12, SE-16): enrolled, prolonged, refused, ended.
+/// Writes parents' notices of a child's extracurricular place: enrolled, prolonged, refused, ended (SE-12, SE-16).
 enum NewsOfEnrolments {
     /// A place that the family gave up is not announced, and ends the enrolment's earlier notice.
     static func notice(of enrolment: EnrolmentChanged, version: Int64) -> Notice {

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// AX-06: a reminder of a book stands until the book is back or has more time; then it goes from the page of its day, and that is no news.
+/// Writes reminders of library books, and silently ends them when a book is returned or renewed (AX-06).
 extension NotifierHearings {
     static func tell(loans received: [Received<LoanChanged>], in tx: borrowing Transaction) throws {
         try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }

@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A passage is corrected or taken back: its notice follows, and with it the home page, the letters and the alerts that still wait.
+/// Updates the notice of a corrected or withdrawn entry or exit, and so the home page, digests and waiting alerts.
 enum WhenPassageChanges {
-    /// Whoever was alerted of an entry that turns out to be an exit, or the other way round, is alerted again while it is still news.
+    /// Updates the notices. If an entry becomes an exit or the reverse, its alert is sent again while still recent.
     static func react(to changes: [Received<PassageChanged>], in tx: borrowing Transaction) throws {
         let standing = changes.map { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.filter { !$0.isEnded }
         try tx.execute(

@@ -24,9 +24,9 @@ struct ChildWeek: Sendable {
     struct Subject: Sendable {
         let name: String
         let marks: [Notice]
-        /// In hundredths; nil while Journal has told none.
+        /// The subject's average in hundredths; nil until Journal has published one.
         let average: Int?
-        /// Without the week's lessons; nil when nothing counted before, or nothing of the week counts.
+        /// The average before this week; nil if there was none, or no mark of this week counts.
         let before: Int?
         let period: String?
     }
@@ -43,9 +43,9 @@ struct ChildWeek: Sendable {
     let child: ChildRecord
     let sharing: Sharing
     let week: ClosedRange<Day>
-    /// Those of the week, and those of earlier days that no weekly letter has told; oldest first.
+    /// The week's notices and earlier ones that no weekly digest has included, oldest first.
     let notices: [Notice]
-    /// Empty without the topic of attendance; a Saturday or Sunday only when he had school.
+    /// The week's days; empty without access to attendance. A weekend day appears only if the child had school.
     let days: [OneDay]
     /// The days with lessons or clubs.
     let schoolDays: Set<Day>
@@ -61,11 +61,13 @@ struct ChildWeek: Sendable {
     let tellsAbsence: Bool
 
     var isWoman: Bool { child.gender == .female }
-    /// Whether no letter need tell of it: a timetable and a balance are no news.
+    /// Whether the week has nothing to report; a timetable and a balance alone do not count.
     var isEmpty: Bool { notices.isEmpty && taught.isEmpty && coming.isEmpty }
     var standing: [Notice] { notices.filter { !$0.isEnded } }
 
-    /// - Parameter notices: as far as the reader may know them.
+    /// Builds a child's week from the data read for a digest.
+    ///
+    /// - Parameter notices: only those that the recipient may see.
     init(
         _ child: LetterMaterial.Child, _ notices: [Notice], for reader: UUID, _ modules: ConnectedModules, at now: Date,
         in zone: SchoolZone,
@@ -98,7 +100,7 @@ struct ChildWeek: Sendable {
         tellsAbsence = sharing.attendance && own.representatives.contains(reader)
     }
 
-    /// The lessons of the timetable, and those that are known only from what was written down: a list may bring days that no timetable has.
+    /// Builds one day from the timetable and from recorded lessons, since imported days may have no timetable.
     private static func day(
         _ day: Day, _ slots: [LessonSlot], _ records: [WeekMaterial.Record], _ notices: [Notice], at now: Date, in zone: SchoolZone
     ) -> OneDay {
@@ -119,10 +121,10 @@ struct ChildWeek: Sendable {
             lessons: held + Array(repeating: .club, count: max(meetings, slots.count(where: \.isClub))))
     }
 
-    /// Journal records the meetings of clubs under a number beyond these.
+    /// The numbers of regular lessons; Journal records club meetings under higher ones.
     private static let lessonNumbers = 0...14
 
-    /// Those whose average rose first, those where it fell last.
+    /// Returns the subjects with marks, sorted so that rising averages come first and falling ones last.
     private static func subjects(_ notices: [Notice], _ averages: [SubjectAverage], week: ClosedRange<Day>) -> [Subject] {
         let marks = notices.filter { $0.mark?.lessonNumber != nil }.sorted {
             ($0.day, $0.mark?.lessonNumber ?? 0, $0.at) < ($1.day, $1.mark?.lessonNumber ?? 0, $1.at)
@@ -139,7 +141,7 @@ struct ChildWeek: Sendable {
         return subjects.sorted { (-$0.movement, $0.name) < (-$1.movement, $1.name) }
     }
 
-    /// Homework is for the day that its teacher named, or else for the next lesson of its subject.
+    /// Returns the upcoming homework and major tests. Homework without a due day is for the subject's next lesson.
     private static func coming(
         of child: ChildRecord, _ records: [WeekMaterial.Record], _ tasks: [WeekMaterial.Task], _ material: WeekMaterial
     ) -> [Coming] {

@@ -5,22 +5,22 @@ import Kernel
 import Postgres
 import Web
 
-/// Somebody who may get daily and weekly letters: what he has chosen, by which clock, and how far his letters have told.
+/// A potential recipient of daily and weekly digests, with their choice, time zone and what was already sent.
 struct DigestReader: Sendable {
     let personID: UUID
-    /// Nil while no address of his gets letters.
+    /// The recipient's addresses as one line; nil while none of them gets e-mail.
     let email: String?
     let language: Language
     let choice: LetterChoice
     let token: UUID?
-    /// Of his first child's school, or of the school where he is told who comes and goes; nil when no letter could tell him anything.
+    /// The time zone of the first child's school, or of a school with staff notices; nil if there is nothing to send.
     let zone: SchoolZone?
-    /// Whether his own consent is missing (ID-38).
+    /// Whether the recipient's own consent to data processing is missing (ID-38).
     let lacksConsent: Bool
     let hasRoles: Bool
-    /// Up to when his last letter told, and the last of each kind.
+    /// The end of the period that the last digest covered: of either kind, daily, and weekly.
     private let told: (any: Date?, daily: Date?, weekly: Date?)
-    /// His letters around today, as `daily 2026-11-20`.
+    /// The digests already written from yesterday to tomorrow, each as `daily 2026-11-20`.
     private let written: [String]
 
     /// Letters go to an address that its owner has confirmed, or that the school has from the family's application (AX-07); never to
@@ -71,7 +71,7 @@ struct DigestReader: Sendable {
         }
     }
 
-    /// His letters that are due and not written yet (NT-01).
+    /// Returns the recipient's digests that are due and not yet written (NT-01).
     func due(at now: Date) -> [DueGuardian] {
         guard email != nil, !lacksConsent, let zone else { return [] }
         let day = zone.day(of: now)
@@ -80,7 +80,7 @@ struct DigestReader: Sendable {
         }
     }
 
-    /// A letter of his, whether it is due or not.
+    /// Returns the parameters of the recipient's digest of a kind and day, whether or not it is due.
     func letter(_ kind: DigestKind, on day: Day, in zone: SchoolZone, at now: Date) -> DueGuardian {
         let first = now.addingTimeInterval(kind == .weekly ? -7 * 86_400 : -86_400)
         return DueGuardian(
@@ -88,7 +88,7 @@ struct DigestReader: Sendable {
             since: max(told(by: kind) ?? first, now.addingTimeInterval(-Digests.remembered)), token: token, hasRoles: hasRoles)
     }
 
-    /// Whoever gets both letters misses nothing in one because the other has told it.
+    /// Returns the moment up to which digests of a kind have reported; with both kinds chosen, each is tracked apart.
     private func told(by kind: DigestKind) -> Date? {
         guard choice.rhythm == .both else { return told.any }
         if kind == .weekly { return told.weekly }

@@ -5,21 +5,21 @@ import Messaging
 import Postgres
 import Web
 
-/// The letters of the day and of the week: what they tell, for whom, and what became of them. `LetterQueue` carries them.
+/// Composes the daily and weekly digests and tracks their state; `LetterQueue` delivers them.
 struct Digests: Sendable {
     let pages: Pages
     let publicAddress: String
-    /// What changed in the last moments may not be committed yet; the next letter tells it.
+    /// How many last seconds a digest leaves to the next one, since their changes may not be committed yet.
     var lag: TimeInterval = 35
     /// A later moment up to which everything is known to be committed.
     var settled = Date.distantPast
 
-    /// What is older than this is told in no letter.
+    /// The maximum age of anything that a digest reports.
     static let remembered: TimeInterval = 14 * 86_400
     /// How long a letter can be read again in the cabinet.
     static let keptDays = 92
 
-    /// What stands before the @ of the Message-ID: a guardian's letter of one kind and day is one.
+    /// Returns the local part of a digest's Message-ID, which is unique for a recipient, kind and day.
     static func name(_ person: UUID, _ rhythm: String, _ day: Day) -> String { "digest.\(day.iso).\(rhythm).\(person.text)" }
 
     /// Waits for the service's transactions that are writing now, so that the letters need not leave out the last `lag` seconds.

@@ -5,7 +5,7 @@ import Postgres
 import Service
 
 extension DueLetters {
-    /// Takes due letters until there are `limit` of them; fewer only when there are no more. Readers that another copy is at are passed by.
+    /// Claims due digests until there are `limit` or no more, skipping recipients that another instance has locked.
     static func take(for readers: ItemFilter = .all, at now: Date, limit: Int, in tx: borrowing Transaction) throws -> [DueGuardian] {
         var due: [DueGuardian] = []
         // The second kind are those whom `send-digests --now` has left at a later day.
@@ -42,10 +42,12 @@ extension DueLetters {
         return readers.flatMap { $0.due(at: now) }
     }
 
-    /// How many rows a search passes by at most; whoever holds them goes on behind them.
+    /// The maximum number of locked rows that a search skips; the instances that hold them continue from there.
     private static let heldByOthers = 2000
 
-    /// Locks the contacts of the next readers. The row of somebody without a contact goes: when he gets one, that makes another.
+    /// Locks the contacts of the next due recipients and returns their IDs.
+    ///
+    /// The due row of a person without a contact is deleted; getting a contact creates a new one.
     private static func lock(_ condition: SQL, orderBy order: SQL, limit: Int, in tx: borrowing Transaction) throws -> [UUID] {
         while true {
             let rows = try tx.rows(

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What was announced to those whose letters are written, as far as they have not read it in the cabinet.
+/// The announcements to include in some recipients' digests: those that they have not read in the portal.
 struct LetterAnnouncements: Sendable {
     private let all: [Announcement]
     private let audiences: [UUID: Set<Audience>]
@@ -51,10 +51,10 @@ struct LetterAnnouncements: Sendable {
             seen.compactMap { id, person, isConfirmed in isConfirmed ? person.map { Reading(announcement: id, person: $0) } : nil })
     }
 
-    /// Oldest first.
+    /// Returns the announcements that the person has neither read nor got by e-mail, oldest first.
     func told(_ person: UUID) -> [Announcement] { all(for: person, but: read) }
 
-    /// Those that wait for his confirmation, though he may have opened them or had them by mail; oldest first.
+    /// Returns the announcements that await the person's confirmation, even if read or e-mailed, oldest first.
     func asking(_ person: UUID) -> [Announcement] { all(for: person, but: confirmed).filter(\.asksConfirmation) }
 
     private func all(for person: UUID, but done: Set<Reading>) -> [Announcement] {

@@ -3,9 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What is left of a letter after it was written: grants end, and people are forgotten.
+/// Redacts a stored digest after a grant has ended or a person was erased.
 extension LetterContent {
-    /// As far as its reader may still know what it told.
+    /// Returns the digest without the parts that the user may no longer see.
     func open(to viewer: Viewer, on day: Day, in tx: borrowing Transaction) throws -> LetterContent {
         var content = self
         content.kids = try kids.filter { kid in try Sharing(of: viewer, for: kid.childID, on: day, in: tx).covers(kid.sharing) }
@@ -15,7 +15,7 @@ extension LetterContent {
         return content
     }
 
-    /// Takes a child out of everybody's letters; one that told of nothing else is not listed any more.
+    /// Removes an erased child from all stored digests; a digest left empty is no longer listed.
     static func forget(_ child: UUID, in tx: borrowing Transaction) throws {
         let letters = try tx.rows(
             """

@@ -73,7 +73,7 @@ private struct Maker {
 
     private func tone(_ mark: String) -> LetterContent.Line.Tone { MarkValue.hasFailing(mark) ? .alarm : .plain }
 
-    /// Nothing for the letter's own day: it stands above.
+    /// Returns the notice's date as text; nil for the digest's own day, which the heading shows.
     private func day(_ notice: Notice) -> String? { notice.day == today ? nil : words.format.date(notice.day) }
 
     private func time(_ notice: Notice) -> String {

@@ -5,11 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// A letter in the cabinet: the next one as it stands now, or one that was sent. The page shows `letter`, by the mail's own
-/// template; the other fields say the same to programs.
+/// The portal page of a digest: a preview of the next one, or one that was sent.
+///
+/// The page renders `letter` with the e-mail's own template; the other fields give the same content to API clients.
 struct LetterPage: Page {
     static let template = "letters/show"
-    /// Which of the two letters; without it the one that comes next by the reader's choice.
+    /// The kind of digest to preview; by default the kind that the user has chosen.
     static let query = Input.choice("rhythm", of: DigestKind.allCases).optional
 
     struct Line: Encodable, Sendable {
@@ -56,7 +57,7 @@ struct LetterPage: Page {
 
     let title: String
     let section = "letters"
-    /// When it comes, or came.
+    /// The line that says when the digest was sent, or that it is a preview.
     let occasion: String
     let kids: [Kid]
     let staff: [Line]
@@ -94,7 +95,7 @@ extension LetterPage {
             empty: content == nil ? .empty(visit.tr("Nothing to tell yet"), visit.tr("Without news no letter comes.")) : nil)
     }
 
-    /// One that was sent, as far as its reader may still know what it told.
+    /// Creates the page of a sent digest, without the parts that the user may no longer see.
     init(sentTo visit: Visit, _ database: Database) async throws {
         let id = try visit.uuid("letter")
         let reader = visit.viewer.personID

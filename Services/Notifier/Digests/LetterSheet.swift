@@ -1,16 +1,16 @@
 import Events
 import Web
 
-/// A letter as its templates print it, for the mail and in the cabinet alike: what it tells, and the ways to change or end it.
+/// The template data of a digest, for e-mail and portal alike, with the links to change or stop it.
 struct LetterSheet: Encodable, Sendable {
     struct Line: Encodable, Sendable {
         let time: String?
         let line: String
         let value: String
         let note: String?
-        /// The class of the value.
+        /// The CSS class of the value.
         let tone: String
-        /// The columns of the words: they take those of a missing time and value too.
+        /// The `colspan` of the text, which takes over the cells of a missing time or value.
         let span: Int
     }
 
@@ -29,7 +29,7 @@ struct LetterSheet: Encodable, Sendable {
         let tasks: [LetterWeek.Item]
     }
 
-    /// A bar's colour is the child's, so a column is given its classes here.
+    /// A day's column of the week's chart, with each bar's CSS class in the child's accent colour.
     struct Column: Encodable, Sendable {
         let column: LetterWeek.Column
         let looks: [String]
@@ -54,14 +54,14 @@ struct LetterSheet: Encodable, Sendable {
         let text: String
         var note: String?
         var link: LetterWeek.Link?
-        /// The first link is a button.
+        /// Whether this line has the digest's first link, which is drawn as a button.
         var isFirst = false
     }
 
     struct Announced: Encodable, Sendable {
         let title: String
         let time: String
-        /// Outlook keeps no line break of a text.
+        /// The text split into lines, because Outlook drops a text's own line breaks.
         let lines: [String]
         let path: String
         let asksConfirmation: Bool
@@ -76,14 +76,14 @@ struct LetterSheet: Encodable, Sendable {
     let actions: [Lead]
     let kids: [Kid]
     let staff: [Line]
-    /// Before the children: it is for all of them.
+    /// The announcements, shown above the children's parts because they concern the whole family.
     let announced: [Announced]
-    /// Before the paths in the letter; empty in the cabinet.
+    /// The site's URL, prefixed to every path in the e-mail; empty in the portal.
     let site: String
-    /// Nil in the cabinet.
+    /// The unsubscribe URL; nil in the portal.
     let unsubscribe: String?
     let school: String
-    /// For programs that read it aloud.
+    /// The language code, for screen readers.
     let lang: String
     let occasion: String
 

@@ -1,9 +1,9 @@
 import Foundation
 import Web
 
-/// The sheet `letter.css` as mail programs need it: the cabinet links to the sheet, and a letter carries the same rules in `style` attributes.
+/// Inlines the rules of `letter.css` into `style` attributes for mail programs; the portal links to the sheet.
 ///
-/// Outside `@media` the sheet has only rules for single classes; of two that say the same, the later one holds.
+/// Outside `@media` the sheet has only single-class rules; of two that set one property, the later wins.
 struct LetterStyles: Sendable {
     static let shared = Result { LetterStyles(try Assets.sheet("letter.css", in: .module)) }
 
@@ -52,7 +52,7 @@ struct LetterStyles: Sendable {
         return String(decoding: styled, as: UTF8.self)
     }
 
-    /// `class="z-1" style="color:#16233d`, without the last quotation mark.
+    /// Returns the attributes for these classes, as `class="z-1" style="color:#16233d` without the last quotation mark.
     private func attributes(for classes: String) -> String {
         let names = classes.split(separator: " ")
         var declarations: [Declaration] = []

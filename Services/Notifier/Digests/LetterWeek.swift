@@ -9,11 +9,11 @@ struct LetterWeek: Sendable, Codable, Equatable {
 
     struct Link: Sendable, Codable, Equatable {
         let title: String
-        /// In the cabinet.
+        /// The link's path in the portal.
         let path: String
     }
 
-    /// A day of the picture.
+    /// One day's column in the chart of the week.
     struct Column: Sendable, Codable, Equatable {
         let name: String
         let entered: String?
@@ -21,14 +21,14 @@ struct LetterWeek: Sendable, Codable, Equatable {
         /// The style of a bar for each lesson: `there`, `missed`, `club` or `ahead`.
         let bars: [String]
         let left: String?
-        /// The same in words, for the letter's plain text.
+        /// The column described in words, for the plain-text e-mail.
         let text: String
     }
 
     struct Mark: Sendable, Codable, Equatable {
         let value: String
         let isFailing: Bool
-        /// Given for a named work.
+        /// Whether the mark was given for a named assignment.
         let isWork: Bool
     }
 
@@ -43,7 +43,7 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let note: String?
         let rows: [MarkRow]
         let average: String?
-        /// «▲ был 4,00».
+        /// The change of the average, such as «▲ был 4,00».
         let movement: String?
     }
 
@@ -73,7 +73,7 @@ struct LetterWeek: Sendable, Codable, Equatable {
         /// Nil for a reader who sees meals and no money.
         let balance: String?
         let isAlarm: Bool
-        /// How far the balance goes.
+        /// How many days of meals the balance covers, as text.
         let outlook: String?
         let spent: String?
         let topUpPath: String?
@@ -89,11 +89,11 @@ struct LetterWeek: Sendable, Codable, Equatable {
     let subjects: [Subject]
     /// Marks of periods and years.
     let results: [Item]
-    /// Of subjects without a mark.
+    /// The week's lesson topics of the subjects without a mark.
     let topics: [Item]
     let missed: [Dated]
     let quotes: [Quote]
-    /// Whether to say that there were none: only to a reader who would see them.
+    /// Whether to state that there were no remarks; only for a recipient who may see remarks.
     let hasNoRemarks: Bool
     let ahead: [Dated]
     /// Whatever else happened.

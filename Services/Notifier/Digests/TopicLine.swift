@@ -1,8 +1,8 @@
 import Web
 
-/// The topics of a subject's lessons without what they repeat: teachers write «Дроби. Устный счёт», then «Дроби. Решение задач».
+/// Shortens a subject's lesson topics by dropping repeats, as in «Дроби. Устный счёт», «Дроби. Решение задач».
 enum TopicLine {
-    /// From so many lessons on, what their topics share stands for them.
+    /// The number of lessons with one first sentence from which only their shared beginning is shown.
     private static let many = 3
 
     /// - Parameter topics: one for each lesson, in their order.
@@ -16,7 +16,7 @@ enum TopicLine {
         }
     }
 
-    /// The stop of an initial, a number or a short abbreviation ends no sentence, nor does one within quotes.
+    /// Splits a topic into sentences, but not after an initial, a number or a short abbreviation, or within quotes.
     private static func sentences(_ topic: String) -> [String] {
         let all = topic.split(separator: " ")
         var found = [String]()

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What several children's weeks are told from, beside their notices: six statements at most, however many children there are.
+/// The data, other than notices, for several children's weekly digests, read in at most six statements.
 struct WeekMaterial: Sendable {
     /// What was taught and set in a lesson.
     struct Record: Sendable {
@@ -37,7 +37,7 @@ struct WeekMaterial: Sendable {
         }
     }
 
-    /// What is kept of one child.
+    /// The stored data of one child.
     struct Own: Sendable {
         var account: ChildDay.Account?
         var averages: [SubjectAverage] = []
@@ -50,15 +50,15 @@ struct WeekMaterial: Sendable {
     let week: ClosedRange<Day>
     /// The days whose homework and control works are listed.
     let ahead: ClosedRange<Day>
-    /// The groups of each child beside his class, with what is learned there.
+    /// Each child's groups other than the class, with each group's subject.
     private let groups: [UUID: [UUID: String]]
-    /// The same on the week's first day; asked only of those whose club met before the last.
+    /// ``groups`` as of the week's first day; read only for children whose club met before the last day.
     private let earlierGroups: [UUID: [UUID: String]]
     /// By child, his first day in the present class, where he has been in another.
     private let moves: [UUID: Day]
-    /// By class or club, and day.
+    /// The timetable's lessons, by class or club and by day.
     private let lessons: [UUID: [Day: [LessonSlot]]]
-    /// By group; a whole class is one.
+    /// The lesson records by group; a whole class counts as a group.
     private let records: [UUID: [Record]]
     private let own: [UUID: Own]
 
@@ -147,17 +147,17 @@ struct WeekMaterial: Sendable {
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
 
-    /// Whether he was in his present class on a day.
+    /// Returns whether the child had joined the present class by a day.
     func hadCome(_ child: ChildRecord, by day: Day) -> Bool { moves[child.id].map { $0 <= day } ?? true }
 
-    /// What a child has on a day, in its order.
+    /// Returns a child's lessons and clubs on a day, in time order, without cancelled ones.
     func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] { planned(for: child, on: day).filter { !$0.isCancelled } }
 
     func cancelled(of child: ChildRecord, on day: Day) -> [LessonSlot] {
         planned(for: child, on: day).filter { $0.isCancelled && !$0.isClub }
     }
 
-    /// Of a divided class the lessons of his group, and of all groups where he is in none yet.
+    /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.
     private func planned(for child: ChildRecord, on day: Day) -> [LessonSlot] {
         let own = groups[child.id] ?? [:]
         let ofClass = (child.classID.flatMap { lessons[$0]?[day] } ?? []).filter { lesson in
@@ -168,7 +168,7 @@ struct WeekMaterial: Sendable {
         return (ofClass + clubs.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
     }
 
-    /// What is written of the lessons of his class and groups, in their order.
+    /// Returns the lesson records of the child's class and groups, in chronological order.
     func records(of child: ChildRecord) -> [Record] {
         let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         return places.flatMap { records[$0] ?? [] }.sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }

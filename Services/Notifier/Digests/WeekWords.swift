@@ -70,7 +70,7 @@ struct WeekWords {
         return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
     }
 
-    /// After «по», without declining a subject's name.
+    /// Returns one subject's name or a count of subjects, worded to follow «по» without declining the name.
     private func named(_ subjects: [ChildWeek.Subject]) -> String {
         subjects.count == 1 ? words.tr("the subject «%@»", subjects[0].name) : words.trn(subjects.count, "%d subject", "%d subjects")
     }
@@ -105,7 +105,7 @@ struct WeekWords {
             link: topUp)
     }
 
-    /// A notice that still asks for something.
+    /// Returns the call to action for a notice that still needs one; nil for any other notice.
     private func action(_ notice: Notice) -> LetterWeek.Action? {
         switch notice.facts {
         case .loanReminder(.overdue, _, _): LetterWeek.Action(text: line(notice))
@@ -139,7 +139,7 @@ struct WeekWords {
         }
     }
 
-    /// Explains only what the picture has.
+    /// The legend of the week's chart, explaining only the symbols that occur in it.
     private var legend: String {
         let bars = [
             words.tr("A bar is a lesson"), count(.missed) > 0 ? words.tr("an empty one was missed") : nil,
@@ -243,7 +243,7 @@ struct WeekWords {
         return LetterWeek.Item(label: entry.subject, text: text, isStrong: true)
     }
 
-    /// Remarks first, and what is written beside marks last.
+    /// The teachers' texts of the week: remarks, then comments, then comments on marks.
     private var quotes: [LetterWeek.Quote] {
         [Notice.Kind.remark, .comment, .mark].flatMap { kind in notices.filter { $0.kind == kind } }.compactMap { notice in
             func quote(_ text: String, _ source: String?..., isRemark: Bool = false) -> LetterWeek.Quote {
@@ -272,7 +272,7 @@ struct WeekWords {
         return byDay(cancelled + set, \.day) { $0.map(\.item).withoutRepeats }
     }
 
-    /// What has no place of its own, and what was taken back after a letter had told of it.
+    /// The notices that fit no other section, and those withdrawn after a digest had reported them.
     private var others: [LetterWeek.Dated] {
         let rest = week.notices.filter { notice in
             guard !notice.isEnded else { return true }

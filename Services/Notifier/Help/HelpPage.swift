@@ -1,9 +1,9 @@
 import Directory
 import Web
 
-/// What the round «?» leads to (SE-23): instructions, video lessons and frequent questions, of what this reader can do.
+/// The help page behind the «?» button: instructions, video lessons and frequent questions (SE-23).
 ///
-/// The words stand in the templates; this says which of them concern him.
+/// The texts are in the templates; this type selects those that concern the user.
 struct HelpPage: Page {
     enum Part: CaseIterable, Sendable {
         case instructions, videos, questions
@@ -25,7 +25,7 @@ struct HelpPage: Page {
         }
     }
 
-    /// Which subjects concern a reader: nobody is told of a page that his menu does not have.
+    /// The help subjects that concern a user, derived from the sections of the user's menu.
     struct Subjects: Encodable, Sendable {
         let signedIn: Bool
         let parent: Bool

@@ -8,7 +8,7 @@ struct Awaited: Encodable, Sendable {
         let detail: String?
         let action: String
         let address: String
-        /// The page's one main button.
+        /// Whether this line's action is the page's one primary button.
         var isMain = false
     }
 
@@ -18,9 +18,9 @@ struct Awaited: Encodable, Sendable {
     let folded: [Line]
     let more: String?
 
-    /// Nil when nothing waits.
+    /// Creates the list; nil when nothing waits.
     ///
-    /// - Parameter rows: how many the list takes at most, the row that unfolds the rest among them.
+    /// - Parameter rows: the maximum number of visible rows, including the row that expands the rest.
     init?(waits: [WaitsForReader], missing: [MissingConsent], news: [HomeNews], rows: Int, _ visit: Visit) {
         func line(_ news: HomeNews) -> Line {
             let detail = news.isWaiting ? visit.tr("confirm that you have read it") : news.note

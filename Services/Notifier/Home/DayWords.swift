@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What the account says about the days to come, in the reader's language.
+/// A child's balance, formatted in two parts, with a note on how long it lasts.
 struct AccountWords: Sendable {
     let whole: String
     let rest: String
@@ -13,7 +13,7 @@ struct AccountWords: Sendable {
 
 /// A child's day in words, for the home page and for letters alike.
 extension Words {
-    /// Where the child is, without a name: it stands beside one.
+    /// Returns a short phrase on where the child is, to be shown beside the child's name.
     func status(of day: ChildDay) -> String {
         // Who is not told of passages is not told that there was none.
         if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
@@ -66,7 +66,7 @@ extension Words {
         !day.isToday || zone.timeOfDay(of: day.now) >= first.startsAt
     }
 
-    /// How far an account goes, and whether that is too little.
+    /// Returns notes on how many days of meals an account covers, and whether it is too low.
     func outlook(of account: ChildDay.Account, mealsOfDay: Money?) -> (notes: [String], isAlarm: Bool) {
         var notes: [String] = []
         if account.held > .zero {

@@ -3,7 +3,7 @@ import Foundation
 import Postgres
 import Web
 
-/// What waits for a head here, at any of his schools: visitors, control works, transfers, appeals, announcements to confirm.
+/// A head's pending items at all their schools: visitors, major tests, transfers, appeals, announcements to confirm.
 struct HeadDecisions: Encodable, Sendable {
     let shown: [Awaited.Line]
     let folded: [Awaited.Line]
@@ -21,7 +21,7 @@ struct HeadDecisions: Encodable, Sendable {
     }
 }
 
-/// The whole list, to which the head's first page leads without scripts.
+/// The full page of a head's pending decisions, linked from the start page for browsers without scripts.
 struct DecisionsPage: Page {
     static let template = "decisions/index"
     let title: String
@@ -34,7 +34,7 @@ struct DecisionsPage: Page {
     }
 }
 
-/// A fragment of the head's first page, which says how many lines it has room for.
+/// The list of pending decisions as a fragment of a head's start page, which passes how many lines fit.
 struct DecisionLines: Page {
     static let template = "decisions/lines"
     static let room = Input.whole("shown", in: 0...10)

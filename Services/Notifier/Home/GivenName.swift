@@ -9,7 +9,7 @@ struct GivenName: Equatable {
 
     /// Stems that lose or change a letter.
     private static let stems = ["Пётр": "Петр", "Павел": "Павл", "Лев": "Льв"]
-    /// In other names the stress may fall on the ending, and the dative is then «Алие», not «Алии».
+    /// The names in «-ия» whose dative ends in «-ии». Others may stress the ending: «Алие», not «Алии».
     private static let unstressedInIya: Set<String> = [
         "Агния", "Амалия", "Амелия", "Анастасия", "Аполлинария", "Валерия", "Виктория", "Виталия", "Евгения", "Евдокия", "Есения",
         "Клавдия", "Ксения", "Лидия", "Лилия", "Мария", "Мелания", "Наталия", "Оливия", "София", "Стефания", "Таисия", "Эмилия", "Юлия",

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the school has said and the reader has not read yet, above everything else on his home page (MS-10).
+/// An unread announcement, answer or count of messages, shown at the top of the home page (MS-10).
 struct HomeNews: Encodable, Sendable, Equatable {
     let title: String
     let note: String
@@ -17,7 +17,7 @@ extension HomeNews {
     /// How many announcements, and how many answers, the home page shows.
     private static let maximumShown = 3
 
-    /// What is waited for first, then the newest; then answers and messages.
+    /// Returns the user's unread items: announcements to confirm, other announcements, answers, then messages.
     static func all(for visit: Visit, in tx: borrowing Transaction) throws -> [HomeNews] {
         let reader = visit.viewer.personID
         let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)

@@ -32,21 +32,21 @@ struct KidBrief: Encodable, Sendable {
             let text: String
         }
 
-        /// The name in the dative where that is certain; nil on a pupil's own page.
+        /// The child's name, in the dative where that is certain; nil on a pupil's own page.
         let name: String?
         let due: String
         /// The control works of that day.
         let works: String?
-        /// As Notifier has heard them. Journal's `fragment` has the same with files and with what is done.
+        /// The homework from Notifier's own data. Journal's `fragment` adds files and completion marks.
         let tasks: [Task]
         let fragment: String
     }
 
-    /// Whether the page follows what happens. The stream tells of today alone, so the page of another day does not.
+    /// Whether the page gets live updates; the stream covers only today.
     let isLive: Bool
-    /// Nil on a day without lessons and passages.
+    /// The SVG timeline of the day; nil on a day without lessons, entries or exits.
     let line: String?
-    /// In the line's stead.
+    /// The sentence about the next lesson, shown when there is no timeline.
     let nextLesson: String?
     let marks: [Mark]
     let purse: Purse?
@@ -54,18 +54,20 @@ struct KidBrief: Encodable, Sendable {
     let flags: [Flag]
     /// The next note of absence that begins within a week.
     let comingNote: KidView.Note?
-    /// Where Access says which cards are blocked.
+    /// The URL of Access's fragment about the child's blocked cards.
     let blockedCardsPath: String?
     let wholeDay: String
-    /// The name for whoever hears the page, where `wholeDay` does not have it.
+    /// The child's name for screen readers, when the `wholeDay` label lacks it.
     let wholeDayName: String?
     let homework: Homework?
-    /// The whole page of the figures at `KidView.statisticsPath`.
+    /// The URL of the full statistics page, whose figures `KidView.statisticsPath` summarises.
     let statisticsPage: String?
 }
 
 extension KidBrief {
-    /// - Parameter dayInWords: what the line says to whoever does not see it.
+    /// Creates the summary of a child's day.
+    ///
+    /// - Parameter dayInWords: the timeline's description for screen readers.
     init(_ day: ChildDay, dayInWords: String, diary: String, _ words: Words) {
         let id = day.child.id
         let today = day.zone.day(of: day.now)
@@ -135,7 +137,7 @@ extension KidBrief {
             more: remarks.count > 1 ? all : nil)
     }
 
-    /// Where the gate and the register disagree, or else the last change of a lesson.
+    /// Returns the flag for a mismatch of turnstile and register, or else for the last change of a lesson.
     private static func change(_ day: ChildDay, _ words: Words) -> Flag? {
         let disagreement = day.notices.first { notice in
             if case .discrepancy(let kind, _, _) = notice.facts { kind != .absentWithoutReason } else { false }

@@ -5,7 +5,7 @@ import Web
 /// Where a reader is no longer reached: an address from which letters came back, and devices whose push subscription is gone.
 struct Unreached: Sendable {
     var address: ReturnedAddresses.Stopped?
-    /// By their names.
+    /// The names of the devices whose subscription is gone.
     var devices: [String] = []
 
     static func of(_ person: UUID, in tx: borrowing Transaction) throws -> Unreached {

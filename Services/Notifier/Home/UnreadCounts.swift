@@ -6,10 +6,10 @@ import Web
 /// What the reader has not opened yet, for the counters beside the sections of every service's pages (MS-09).
 struct UnreadCounts: Encodable, Sendable {
     struct Count: Encodable, Sendable {
-        /// As the navigation names it.
+        /// The key of the section in the navigation.
         let section: String
         let count: Int
-        /// For those who hear the page.
+        /// The count as text, for screen readers.
         let words: String
     }
 

@@ -5,18 +5,19 @@ import Kernel
 import Postgres
 import Web
 
-/// What waits for somebody who works at a school, above his first page: that is his work's, whichever service has it, and it shows this
-/// as a fragment. Whoever has a family's home too finds all of it there.
+/// The fragment with a staff member's pending items, which any service shows above their start page.
+///
+/// A user who also has a family home page finds all of it there.
 struct WaitingPage: Page {
     static let template = "home/waiting"
     let title: String
     let section = "home"
-    /// Consents are asked for at home.
+    /// Always empty: missing consents are shown only on the family home page.
     let missing: [MissingConsent]
     let waits: [WaitsForReader]
     let news: [HomeNews]
     let isAwaited: Bool
-    /// Shorter than at home: the work below belongs on the first screen.
+    /// The collapsed list, with fewer rows than on the home page so that the work below stays on the first screen.
     let awaited: Awaited?
 
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
@@ -30,7 +31,7 @@ struct WaitingPage: Page {
     }
 }
 
-/// What a school's people have to decide: a line for each kind, which leads to where it is done and goes when it is.
+/// Collects a staff member's pending items: one line for each kind, linking to the page that resolves it.
 enum WaitsAtWork {
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let roles = try Directory.roles(of: visit.viewer.personID, in: tx)
@@ -39,7 +40,7 @@ enum WaitsAtWork {
             + appeals(visit, roles, in: tx) + books(visit, catalogue, in: tx)
     }
 
-    /// JR-18: the class teacher agrees with what parents have written.
+    /// Returns a line for each of a class teacher's classes with unconfirmed absence notes (JR-18).
     private static func notes(_ visit: Visit, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let own = Set(try Directory.places(of: visit.viewer, .giveReasons, in: tx).compactMap(\.classID))
         guard !own.isEmpty else { return [] }
@@ -54,7 +55,7 @@ enum WaitsAtWork {
         }
     }
 
-    /// SC-02: somebody asks for a place.
+    /// Returns the line about undecided transfer requests to the user's schools, if any (SC-02).
     private static func transfers(_ visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let schools = try Directory.schools(of: visit.viewer, .confirmTransfers, in: tx).map(\.id)
         let asked = try StaffNotice.undecided(at: schools, in: tx)
@@ -70,7 +71,7 @@ enum WaitsAtWork {
         ]
     }
 
-    /// AX-06: a book that he has borrowed himself and that is due, until it is back or has more time.
+    /// Returns a line for each due library book that the user has borrowed and not returned or renewed (AX-06).
     private static func books(_ visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let asked = try Notice.remindersOfBooks(of: [visit.viewer.personID], in: tx)
         // An overdue book has an earlier reminder too; only the newest is shown.
@@ -85,7 +86,7 @@ enum WaitsAtWork {
         }
     }
 
-    /// MS-12, MS-13: families and pupils have asked.
+    /// Returns the line about questions and complaints that await the user's answer, if any (MS-12, MS-13).
     private static func appeals(_ visit: Visit, _ roles: [RoleHeld], in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let open = try Appeal.toAnswer(by: roles, in: tx)
         guard let first = open.first else { return [] }

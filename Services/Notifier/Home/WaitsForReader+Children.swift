@@ -9,9 +9,9 @@ extension KidView {
 }
 
 extension WaitsForReader {
-    /// What cannot wait first: a child that the school misses, money that does not reach for tomorrow, an earlier absence without a note.
+    /// Returns a family's pending items, most urgent first: a missing child, too little money, an unexplained absence.
     ///
-    /// - Parameter low: the sums below which the guardians wanted to be told, where an account has fallen below one lately.
+    /// - Parameter low: the guardians' balance threshold for each account that has lately fallen below it.
     static func all(
         of children: some Sequence<(ChildDay, KidView)>, low: [UUID: Money], _ stopped: ReturnedAddresses.Stopped?, _ words: Words,
         _ visit: Visit
@@ -55,7 +55,7 @@ extension WaitsForReader {
             words.tr("you asked to be told below %@", named))
     }
 
-    /// The last of the days before on which lessons were missed, until there is a note or the teacher has given a reason.
+    /// Returns the line about the latest earlier day of missed lessons, until a note or a teacher's reason explains it.
     private static func unexplained(_ day: ChildDay, _ kid: KidView, _ words: Words) -> WaitsForReader? {
         let missed = day.earlier.filter { $0.attendance != nil }
         guard kid.absencePath != nil, day.isToday, let last = missed.map(\.day).max() else { return nil }
@@ -91,7 +91,8 @@ extension WaitsForReader {
         return lines
     }
 
-    /// Contracts that wait for the family: a split without a parent's yes, and a prolongation that silence accepts (CE-7, SE-17).
+    /// Returns lines for contracts that await the family: a price split to accept, a prolongation to refuse (CE-7,
+    /// SE-17).
     static func contracts(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
         children.flatMap { day, kid in
             waiting.filter { $0.childID == day.child.id && day.isToday && day.sharing.shows($0) }.compactMap { notice -> WaitsForReader? in
@@ -119,7 +120,7 @@ extension WaitsForReader {
 }
 
 extension ChildDay {
-    /// The day itself while it has lessons ahead and no meal with the class is paid.
+    /// The next day with class meals: this day while it has lessons ahead and no paid meal, else the next school day.
     fileprivate var nextDayOfMeals: Day? {
         let hasEaten = notices.contains { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
         return next?.day == day && !hasEaten && !isExcused ? day : nextSchoolDay

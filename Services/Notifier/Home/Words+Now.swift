@@ -54,7 +54,7 @@ extension Words {
         return isCommon ? subject.prefix(1).lowercased() + subject.dropFirst() : subject
     }
 
-    /// What goes on now or comes next, above the line of a day; empty on another day.
+    /// Returns the timeline's caption about the current or next lesson; empty unless the day is today.
     func caption(of day: ChildDay) -> String {
         guard day.isToday, let last = day.timetable.last else { return "" }
         let time = zone.timeOfDay(of: day.now)

@@ -3,21 +3,23 @@ import Postgres
 
 /// Where one person is reached by mail, or by telephone.
 struct Addresses: Sendable, Equatable {
-    /// From the cabinet: it gets what every school tells.
+    /// The address from the person's profile, which gets notifications from every school.
     var own: String?
-    /// Of somebody without one, by school: what he has stated in an application there (AX-07). It gets what that school tells.
+    /// For a person without ``own``, the address in their application to each school, used for that school only
+    /// (AX-07).
     var applied: [UUID: String] = [:]
 
-    /// Where that goes which a school tells; what is no one school's goes to his own only.
+    /// Returns the address for a school's notifications; those of no single school go only to ``own``.
     func of(_ school: UUID?) -> String? { own ?? school.flatMap { applied[$0] } }
 }
 
-/// Where somebody is reached, asked of a `contact c`.
+/// SQL fragments and queries for a person's e-mail addresses and phones; the fragments refer to `contact c`.
 enum ContactAddress {
     /// An address that its owner has confirmed, or that the school's list has; never one that was only typed (ID-14).
     private static let ownEmail: SQL = "(case when c.email_confirmed or c.email_from_school then nullif(c.email, '') end)"
 
-    /// `address, school_id`: his own with no school, or else those of his applications.
+    /// A subquery of `address, school_id`: the person's own address with no school, or else those of their
+    /// applications.
     static let emails: SQL = """
         (select \(ownEmail) as address, null::uuid as school_id where \(ownEmail) is not null
         union all
@@ -30,13 +32,13 @@ enum ContactAddress {
         select a.phone, a.school_id from information_application a where a.person_id = c.person_id and c.phone is null)
         """
 
-    /// All of them in a line, as their owner reads it; null where there is none.
+    /// An SQL expression for all the person's e-mail addresses, joined by commas; null if there are none.
     static let listed: SQL = "(select string_agg(distinct e.address, ', ') from \(emails) e)"
 
-    /// By which some address gets letters.
+    /// The SQL condition that at least one of the person's addresses is not stopped.
     static let getsLetters: SQL = "exists (select from \(emails) e where \(ReturnedAddresses.isOpen))"
 
-    /// By which an address of somebody's is known only from applications to other schools than these.
+    /// Returns the SQL condition that a person's address is known only from applications to other schools than these.
     static func isOfOthers(_ address: SQL, of person: SQL, than schools: [UUID]) -> SQL {
         """
         (exists (
@@ -49,12 +51,12 @@ enum ContactAddress {
         """
     }
 
-    /// Those that get letters; whoever has none is not there.
+    /// Returns these people's e-mail addresses that are not stopped; a person without any is omitted.
     static func emails(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Addresses] {
         try found(emails, where: ReturnedAddresses.isOpen, of: people, in: tx)
     }
 
-    /// Whoever has none is not there.
+    /// Returns these people's phone numbers; a person without any is omitted.
     static func phones(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Addresses] {
         try found(phones, where: "true", of: people, in: tx)
     }

@@ -3,12 +3,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The search for letters that are due. It reads `digest_due` by its indexes, so with nothing due it reads next to nothing.
+/// Finds the digests that are due, by the indexes of `digest_due`, so an idle search reads almost nothing.
 ///
-/// A reader is looked at when his hour strikes, and when something happens that can make a letter due before that. Triggers say so for
-/// Notifier's own tables, ``lookAgain(at:in:)`` for rights and places. A school's new time zone holds from each reader's next look on.
+/// A recipient is checked at their chosen hour, and whenever a change could make a digest due earlier. Triggers
+/// schedule that for Notifier's own tables, ``lookAgain(at:in:)`` for rights and places. A school's new time zone
+/// applies from each recipient's next check.
 enum DueLetters {
-    /// For people who have got a child or a role, and for the guardians of pupils who have moved.
+    /// Schedules a digest check for people who have got a child or a role, or whose child has moved.
     static func lookAgain(at people: [UUID], in tx: borrowing Transaction) throws {
         guard !people.isEmpty else { return }
         try tx.execute(
@@ -23,7 +24,7 @@ enum DueLetters {
         try lookAgain(at: try Directory.grants(about: pupils, on: SchoolZone.moscow.day(of: Date()) - 1, in: tx).map(\.guardianID), in: tx)
     }
 
-    /// For the staff of schools where somebody comes or goes.
+    /// Schedules a digest check for the staff of schools where a pupil arrives or leaves.
     static func lookAgain(atStaffOf schools: [UUID], in tx: borrowing Transaction) throws {
         guard !schools.isEmpty else { return }
         try tx.execute(
@@ -33,7 +34,7 @@ enum DueLetters {
             """)
     }
 
-    /// Without a mail server nobody takes the rows: leaves one of each reader.
+    /// Leaves one pending check per recipient, since without a mail server the rows would pile up.
     static func sweep(in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -16,13 +16,13 @@ struct LetterDelivery: Sendable {
     let logger: Logger
     /// Letters under way at once, in each lane that sends.
     var width = 4
-    /// Where letters come back to; nil for the sender's own address, unmarked.
+    /// The address for bounces; if nil, they go to the sender's own address, without a token.
     var returns: ReturnAddress?
-    /// Nil where every domain gets letters as fast as they are written.
+    /// The rate limit per recipient domain; nil for no limit.
     var pace: LetterPace?
     /// Nil where the relay sets no daily limit.
     var quota: DailyQuota?
-    /// Whose claims are whose.
+    /// The ID that marks this sender's claims in the queue.
     let worker = UUID()
 
     init(
@@ -37,7 +37,7 @@ struct LetterDelivery: Sendable {
         self.width = width
     }
 
-    /// Over connections of its own. Nil when no mail server is configured.
+    /// Creates a sender with its own SMTP connections; nil when no mail server is configured.
     init?(_ parts: Parts, connections: Int? = nil) {
         guard let settings = MailSettings(parts.configuration) else { return nil }
         let relay = connections.map { settings.relay.with(connections: $0) } ?? settings.relay
@@ -47,7 +47,7 @@ struct LetterDelivery: Sendable {
         (returns, pace, quota) = (settings.returnAddress, settings.pace, settings.quota)
     }
 
-    /// Sends what waits, set by set, until nothing does or the server takes nothing from us.
+    /// Sends queued e-mails in batches, until none is due or the server stops accepting them.
     func sendWaiting(
         _ kinds: [LetterKind] = LetterKind.allCases, portion: Int = 100, at clock: @escaping @Sendable () -> Date
     ) async throws -> LetterRound.Result {
@@ -83,7 +83,7 @@ struct LetterDelivery: Sendable {
         return await round(at: clock).run(ready, claimedUntil: now.addingTimeInterval(LetterQueue.term))
     }
 
-    /// Those of these kinds that do not pause and have room in the quota.
+    /// Returns those of `kinds` that are not paused and have room in the daily quota.
     private func open(_ kinds: [LetterKind], at now: Date, in tx: borrowing Transaction) throws -> [LetterKind] {
         let paused = try LetterPause.all(at: now, in: tx).map(\.kind)
         let unpaused = kinds.filter { !paused.contains($0) }
@@ -94,7 +94,7 @@ struct LetterDelivery: Sendable {
         return unpaused.filter { quota.hasRoom(for: $0, after: use) }
     }
 
-    /// How claimed letters are sent.
+    /// Returns the `LetterRound` that sends claimed e-mails and records their outcomes.
     func round(at clock: @escaping @Sendable () -> Date) -> LetterRound {
         let outbox = outbox
         return LetterRound(
@@ -116,7 +116,7 @@ struct LetterDelivery: Sendable {
         }
     }
 
-    /// The same letter each time, under the same Message-ID.
+    /// Builds the message for a queued e-mail; every attempt gets the same content and Message-ID.
     func letter(_ queued: QueuedLetter, at now: Date) -> Letter {
         var fields = [("Auto-Submitted", "auto-generated"), (ReturnAddress.field, ReturnAddress.mark(queued.returnToken))]
         if let token = queued.unsubscribeToken {
@@ -135,10 +135,10 @@ struct LetterDelivery: Sendable {
     }
 }
 
-/// Sends letters that somebody waits for at once, over connections of their own: he does not stand behind the evening's letters.
+/// The scheduled job that sends sign-in e-mails over separate connections, so that digests never delay them.
 struct UrgentLetters: RepeatedWork {
     static let name = "letters about access"
-    /// Fired when such letters have come into the queue of this process; other copies look every few seconds.
+    /// Fired when this process has queued a sign-in e-mail; other instances poll every few seconds.
     static let asked = CommitSignal()
 
     let delivery: LetterDelivery

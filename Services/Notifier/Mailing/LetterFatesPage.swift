@@ -6,7 +6,7 @@ import Mail
 import Postgres
 import Web
 
-/// «Дошло ли письмо?»: what became of letters to the people of a school, for whoever answers them when none came. Never what was in one.
+/// The «Дошло ли письмо?» page: the delivery state of e-mails to a school's people, never their content.
 struct LetterFatesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let who: String
@@ -20,7 +20,7 @@ struct LetterFatesPage: Page {
         let reason: String?
     }
 
-    /// Somebody whose address gets nothing any more.
+    /// A person whose address is stopped because e-mails to it bounced.
     struct Silent: Encodable, Sendable, Equatable {
         let who: String
         let address: String
@@ -33,7 +33,7 @@ struct LetterFatesPage: Page {
     /// A button that lets letters go again to many addresses.
     struct Reopening: Encodable, Sendable, Equatable {
         let label: String
-        /// Empty for all.
+        /// The domain whose addresses are reopened; empty for all domains.
         let domain: String
     }
 
@@ -67,7 +67,7 @@ private struct LetterFate: Sendable {
 
 extension LetterFatesPage {
     struct Query: Inputs {
-        /// Also the letters that have arrived.
+        /// Whether to list delivered e-mails too.
         let all = Input.box("all", value: "1")
         let words = Input.search(.tr("Name or address"))
         let done = Input<Bool>.done
@@ -127,7 +127,7 @@ extension LetterFatesPage {
             done: visit.isAsked(.done) ? visit.tr("Letters go there again.") : nil)
     }
 
-    /// For all of these addresses, and for each of the largest domains that has several of them but not all.
+    /// Returns the buttons that reopen all these addresses, or one of the largest domains with several but not all.
     private static func reopenings(of addresses: [String], _ visit: Visit) -> [Reopening] {
         guard addresses.count > 1 else { return [] }
         let domains = Dictionary(grouping: addresses) { MailAddress($0).domain.lowercased() }

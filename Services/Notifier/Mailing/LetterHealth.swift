@@ -4,8 +4,7 @@ import Mail
 import Postgres
 import Service
 
-/// Reports to the operator letters that the mail server refuses because of us, that pause, or that the daily quota has no room for.
-/// Pages are still served.
+/// Reports to the operator e-mails held by a fault of ours, a pause or the daily quota. Pages are still served.
 enum LetterHealth {
     private struct Held: Sendable, Equatable {
         let count: Int
@@ -21,7 +20,7 @@ enum LetterHealth {
         let words: String
     }
 
-    /// What waits for the operator now; nil when nothing does.
+    /// Returns a summary of the e-mails held until the operator acts; nil if there are none.
     private static func held(in tx: borrowing Transaction) throws -> Held? {
         try tx.first(
             """

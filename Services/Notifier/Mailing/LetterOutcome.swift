@@ -3,11 +3,11 @@ import Mail
 /// How one attempt to send a letter ended.
 enum LetterOutcome: Sendable, Equatable {
     case sent
-    /// The server refuses it for good; ``RelayRefusals`` decides whether that is believed.
+    /// A permanent refusal by the server; ``RelayRefusals`` decides whether to trust it.
     case refused(String)
-    /// The server refuses it, and that may pass: again after a long pause.
+    /// A refusal that may be lifted; the e-mail is retried after a long pause.
     case held(String, isAboutUs: Bool = true)
-    /// Not known to have arrived: later again, under the same Message-ID.
+    /// A temporary failure or an unknown result; the e-mail is retried under the same Message-ID.
     case later(String, isAboutUs: Bool = false, mayHaveArrived: Bool = false)
 
     init(_ failure: MailFailure) {
@@ -21,12 +21,12 @@ enum LetterOutcome: Sendable, Equatable {
         }
     }
 
-    /// The fault is the relay's or its settings': another letter would fare no better.
+    /// Whether a temporary failure lies with the relay or its settings, so that other e-mails would fail too.
     var isAboutUs: Bool {
         if case .later(_, true, _) = self { true } else { false }
     }
 
-    /// The words of a 5xx that may be about this letter alone, or about all.
+    /// The text of a 5xx reply, which may concern this e-mail alone or all of them; nil for other outcomes.
     var refusal: String? {
         switch self {
         case .refused(let reason), .held(let reason, _): reason
@@ -34,16 +34,16 @@ enum LetterOutcome: Sendable, Equatable {
         }
     }
 
-    /// The server says that we have sent too much: that needs no second letter to be believed.
+    /// Whether the server reports a sending limit, which is trusted without a second refusal.
     var isOverLimit: Bool { refusal.map { MailDiagnosis($0) == .limit } ?? false }
 }
 
-/// A letter with the end of its attempt.
+/// An e-mail with the outcome of its delivery attempt.
 struct TriedLetter: Sendable {
     let letter: QueuedLetter
     let outcome: LetterOutcome
 
-    /// What a refusal says of the address; nil for every other end.
+    /// The bounce that a permanent refusal amounts to; nil for every other outcome.
     var returned: ReturnedAddresses.Returned? {
         guard case .refused(let reason) = outcome else { return nil }
         return ReturnedAddresses.Returned(

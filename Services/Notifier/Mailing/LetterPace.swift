@@ -2,16 +2,15 @@ import Foundation
 import Mail
 import Postgres
 
-/// How fast letters go to the addresses of one domain: a mail service that gets thousands at once from a sender it hardly knows takes
-/// them for spam.
+/// Limits the rate of e-mails to each domain, since providers take a burst from a little-known sender for spam.
 ///
-/// Copies share the places, so the bound is the school's and not a process's. Letters about access take a place and wait for none.
+/// All instances share the limit. Sign-in e-mails count towards it but never wait.
 struct LetterPace: Sendable {
     let perMinute: Int
 
     private var step: TimeInterval { 60 / Double(perMinute) }
 
-    /// Which of these claimed letters may go now; the others are given back, each with the moment at which there is a place for it.
+    /// Returns the claimed e-mails that may go now, and postpones each of the others to its next free slot.
     func ready(_ letters: [QueuedLetter], at now: Date, by worker: UUID, in tx: borrowing Transaction) throws -> [QueuedLetter] {
         var ready: [QueuedLetter] = []
         var late: [(id: UUID, at: Date)] = []

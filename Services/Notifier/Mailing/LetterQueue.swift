@@ -2,17 +2,17 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Letters of every kind on their way to the mail server, the urgent first.
+/// The queue of outgoing e-mails of every kind, urgent ones first, which all instances share.
 ///
-/// Copies of the service share it: a claim keeps the others from a letter for its term, and a copy that dies leaves the letter
-/// to the next one, under the same Message-ID. When a letter has ended, its words are forgotten: they may hold a way in.
+/// A claim reserves an e-mail for ``term``; if its instance dies, another sends it under the same Message-ID. The text
+/// of a finished e-mail is erased, since it may hold a sign-in link.
 enum LetterQueue {
-    /// After so long a claimed letter is taken to be abandoned; whoever sends it renews the claim while the server thinks.
+    /// How long a claim lasts before the e-mail counts as abandoned; the sender renews it while the server is slow.
     static let term: TimeInterval = 300
 
-    /// Puts letters in; one whose identifier is known changes nothing.
+    /// Queues e-mails, ignoring IDs that are already known.
     ///
-    /// - Parameter worker: who sends them at once; nil leaves them to whoever claims them.
+    /// - Parameter worker: the sender that claims them at once; nil leaves them to any sender.
     static func add(_ letters: [QueuedLetter], at now: Date, by worker: UUID? = nil, in tx: borrowing Transaction) throws {
         guard !letters.isEmpty else { return }
         try tx.execute(
@@ -30,7 +30,7 @@ enum LetterQueue {
             """)
     }
 
-    /// Takes letters to send, the urgent first; other copies pass them by.
+    /// Claims due e-mails, urgent ones first; other instances skip them.
     ///
     /// Within a kind the least tried go first: only their refusal shows that a block still holds.
     static func claim(
@@ -71,7 +71,7 @@ enum LetterQueue {
             """, as: Bool.self) ?? false
     }
 
-    /// Holds letters for another term; gives those that are still the worker's.
+    /// Extends the claims on these e-mails, and returns the IDs that the worker still holds.
     static func renew(_ ids: [UUID], at now: Date, by worker: UUID, in tx: borrowing Transaction) throws -> Set<UUID> {
         Set(
             try tx.rows(
@@ -81,7 +81,7 @@ enum LetterQueue {
                 """, as: UUID.self))
     }
 
-    /// Gives letters back unsent: another copy, or the next start, takes them at once.
+    /// Releases claimed e-mails unsent, so that any instance can claim them at once.
     static func release(_ ids: [UUID], by worker: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
@@ -90,7 +90,7 @@ enum LetterQueue {
             """)
     }
 
-    /// Gives letters back unsent, each until its own moment.
+    /// Releases claimed e-mails unsent, each to be retried at its given time.
     static func postpone(_ letters: [(id: UUID, at: Date)], by worker: UUID, in tx: borrowing Transaction) throws {
         guard !letters.isEmpty else { return }
         try tx.execute(
@@ -165,7 +165,7 @@ enum LetterQueue {
             """)
     }
 
-    /// Forgets letters that nobody will ask about any more.
+    /// Deletes the records of e-mails that ended more than 35 days ago.
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("delete from letter where ended_at < \(now.addingTimeInterval(-35 * 86_400))")
     }

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// To whom letters may go: in which language, and with the token that ends them. Where to, `ContactAddress` says.
+/// Reads the language and unsubscribe token of e-mail recipients; `ContactAddress` gives their addresses.
 enum MailReaders {
     struct Reader: Sendable, Equatable {
         let language: Language

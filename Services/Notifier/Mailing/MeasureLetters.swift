@@ -22,7 +22,7 @@ struct MeasureLetters: RepeatedWork {
         return 0
     }
 
-    /// A letter that waits for the end of quiet hours or for `mail.pace` is not late. One that has failed is, since it was queued.
+    /// Records the queue's metrics. An e-mail is late only once it is due; a failed one counts from when it was queued.
     func measure(at now: Date) async throws {
         let queue = try await database.rows(
             """

@@ -5,7 +5,7 @@ import Postgres
 
 /// Keeps the rows of `digest` in step with their letters in the queue.
 enum QueuedDigests {
-    /// Writes down which letters the mail server took, and which it never will.
+    /// Marks digests as sent or permanently refused, and publishes `DigestSent` for the sent ones.
     static func note(_ ended: [TriedLetter], at now: Date, _ outbox: Outbox, in tx: borrowing Transaction) throws {
         let sent = ended.filter { $0.outcome == .sent }.map(\.letter.id)
         if !sent.isEmpty {
@@ -25,9 +25,9 @@ enum QueuedDigests {
         if !refused.isEmpty { try tx.execute("update digest set state = 'refused' where id = any(\(refused)) and state = 'queued'") }
     }
 
-    /// Takes letters back that have not gone out: the next one tells what they would have told.
+    /// Withdraws these people's unsent digests; the next digest includes their content.
     ///
-    /// - Returns: whose they were, and from when on they told.
+    /// - Returns: for each recipient, the start of the period that was withdrawn.
     @discardableResult
     static func withdraw(
         _ kinds: [DigestKind] = DigestKind.allCases, from people: [UUID], in tx: borrowing Transaction

@@ -2,16 +2,16 @@ import Foundation
 
 /// What a letter is for.
 enum LetterKind: String, Sendable, CaseIterable {
-    /// Somebody's own way into the cabinet: he waits for it before his screen.
+    /// A sign-in or account e-mail, for which the user is waiting at the screen.
     case access
-    /// Something that has just happened to somebody's children.
+    /// An instant alert about the recipient's children.
     case alert
-    /// What the school announced, and a copy of what somebody wrote to him.
+    /// A copy of a school's announcement, or of a personal message.
     case announcement, message
-    /// The day or the week of somebody's children.
+    /// A daily or weekly summary about the recipient's children.
     case digest
 
-    /// The smaller goes first.
+    /// The priority in the queue; lower values are sent first.
     var urgency: Int {
         switch self {
         case .access: 0
@@ -22,7 +22,7 @@ enum LetterKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// How long a letter waits that was not taken: twice as long each time, up to a bound.
+    /// Returns the delay before retrying a failed e-mail, which doubles with each attempt up to a cap.
     func pause(after attempts: Int) -> TimeInterval {
         let (first, maximum): (Double, Double) =
             switch self {
@@ -39,7 +39,7 @@ enum LetterKind: String, Sendable, CaseIterable {
     }
 }
 
-/// A letter on its way: its words are frozen, so that every repeat is the same.
+/// A queued e-mail, already rendered so that every attempt sends the same content.
 struct QueuedLetter: Sendable, Equatable, Identifiable {
     let id: UUID
     let personID: UUID
@@ -48,15 +48,15 @@ struct QueuedLetter: Sendable, Equatable, Identifiable {
     let subject: String
     let text: String
     let html: String
-    /// What stands before the @ of the Message-ID: mail programs show a repeat once.
+    /// The local part of the Message-ID, by which mail programs show a repeat only once.
     let name: String
-    /// In the one-click address (RFC 8058); nil for letters that nobody can end.
+    /// The token of the one-click unsubscribe link (RFC 8058); nil for e-mails that cannot be unsubscribed from.
     var unsubscribeToken: UUID?
-    /// From then on nobody needs it.
+    /// When the e-mail is dropped if it is still unsent.
     var expiresAt: Date?
     var attempts = 0
-    /// Not sent before: its reader sleeps.
+    /// The earliest time to send: the end of the recipient's quiet hours.
     var notBefore: Date?
-    /// In the address to which it comes back when it cannot be delivered.
+    /// The token in the return address, by which a bounce is matched to this e-mail.
     var returnToken = UUID()
 }

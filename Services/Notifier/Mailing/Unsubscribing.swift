@@ -25,7 +25,7 @@ struct Unsubscribing: Sendable {
         return page(visit, token, isDone: false)
     }
 
-    /// Done at once, without question or redirection; again changes nothing.
+    /// Stops the digests at once, without a question or a redirect; repeating it changes nothing.
     func unsubscribe(_ visit: Visit) async throws -> UnsubscribePage {
         let token = try visit.uuid("token")
         let known = try await database.transaction { tx in
@@ -43,7 +43,7 @@ struct Unsubscribing: Sendable {
         UnsubscribePage(title: visit.tr("Letters"), action: visit.path, isDone: isDone)
     }
 
-    /// The address that ends letters of a kind, in each of them.
+    /// Returns the path of the unsubscribe link for a kind of e-mail.
     static func path(_ token: UUID, _ kind: LetterKind) -> String {
         switch kind {
         case .access, .digest: Routes.address("/notifier/unsubscribe/{token}", token)

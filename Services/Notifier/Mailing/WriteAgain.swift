@@ -6,20 +6,20 @@ import Web
 /// Lets letters go again to an address that has been mended.
 struct WriteAgain: Sendable {
     struct Fields: Inputs {
-        /// Empty for all.
+        /// The domain whose addresses are reopened; empty for all domains.
         let domain = Input.line("domain", maximumLength: 254).optional
     }
 
     static let inputs = Fields()
     let database: Database
 
-    /// The reader's own.
+    /// Reopens the user's own addresses.
     func own(_ visit: Visit) async throws -> Answer {
         try await database.transaction { try ReturnedAddresses.forget(visit.viewer.personID, in: $0) }
         return .seeOther("/notifier/letters?saved=1")
     }
 
-    /// Somebody's of the reader's school.
+    /// Reopens the addresses of one person of the user's schools.
     func somebodys(_ visit: Visit) async throws -> Answer {
         let person = try visit.uuid("person")
         try await database.transaction { tx in
@@ -30,7 +30,7 @@ struct WriteAgain: Sendable {
         return .seeOther("/notifier/fates?done=1")
     }
 
-    /// All stopped addresses of the reader's schools, or those of one domain.
+    /// Reopens all stopped addresses of the user's schools, or those of one domain.
     func many(_ visit: Visit) async throws -> Answer {
         let domain: String? = try await visit.formReader().read(Self.inputs.domain)
         try await database.transaction { tx in

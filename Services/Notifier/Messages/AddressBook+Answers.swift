@@ -4,9 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// An old message opens no way that is closed today.
+/// The rules for replies, which follow today's rights rather than those at the time of the original message.
 extension AddressBook {
-    /// Who gets his answer to a message that he was sent; nil when he may not answer it.
+    /// Returns the recipients of a reply to a received message; nil if the writer may not reply.
     static func addressees(
         answering message: Message, as writer: Viewer, at now: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> Addressees? {
@@ -45,7 +45,7 @@ extension AddressBook {
         return adults.contains { members.of($0).contains { $0.personID == person } }
     }
 
-    /// As of a new message to the child: where another family writes, with his parents.
+    /// Returns the recipients as for a new message to the pupil: with the parents if another family writes.
     private func addressees(to pupil: ChildRecord, on today: Day, in tx: borrowing Transaction) throws -> Addressees? {
         func addressees(in place: UUID, _ tx: borrowing Transaction) throws -> Addressees? {
             try self.addressees([Recipient(Audience(.pupils, place), pupil.id)], on: today, in: tx)

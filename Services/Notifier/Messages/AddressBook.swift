@@ -13,23 +13,23 @@ import Web
 struct AddressBook: Sendable {
     struct Entry: Sendable, Equatable {
         let audience: Audience
-        /// Whether he may write to all of them at once.
+        /// Whether the writer may address the whole audience at once.
         var isWhole: Bool
     }
 
     private(set) var entries: [Entry] = []
-    /// Where he works, learns or has a child.
+    /// The schools where the writer works, studies or has a child.
     private(set) var schools: Set<UUID> = []
-    /// For whom a guardian answers; of everybody else nobody.
+    /// The IDs of the writer's children; empty unless the writer is a guardian.
     private let family: Set<UUID>
-    /// The writer, where he is a pupil.
+    /// The writer's own ID, if the writer is a pupil.
     private let pupil: UUID?
 
-    /// Who speaks to every family of the school.
+    /// The roles that may write to every family of the school.
     private static let ofEverybody: Set<Role> = [
         .director, .deputyHead, .secretary, .curator, .socialPedagogue, .psychologist, .nurse, .librarian,
     ]
-    /// Groups that have a journal beside the school's (MS-03).
+    /// The kinds of extracurricular group, which have a gradebook apart from the school's (MS-03).
     static let further: Set<GroupKind> = [.club, .course, .supplementary]
 
     /// - Parameter chosen: the child whose teachers come first.
@@ -60,7 +60,7 @@ struct AddressBook: Sendable {
         for school in Set(roles.map(\.schoolID)).sorted() { add([.colleagues], school, isWhole: true) }
     }
 
-    /// What the places of its entries are.
+    /// Resolves the places of the book's audiences into groups, pupils and schools.
     func places(in tx: borrowing Transaction) throws -> AudiencePlaces {
         try AudiencePlaces(of: Set(entries.map(\.audience)), pupil: pupil, in: tx)
     }
@@ -70,19 +70,19 @@ struct AddressBook: Sendable {
         try children(of: writer, at: now, in: tx).allSatisfy(\.hasLeft) && roles(of: writer, in: tx).isEmpty
     }
 
-    /// Messages are a school's: a role at a municipality reaches nobody.
+    /// Returns the writer's roles at schools; a role at a municipality gives no recipients.
     private static func roles(of writer: Viewer, in tx: borrowing Transaction) throws -> [RoleHeld] {
         try Directory.roles(of: writer.personID, in: tx).filter { !Role.ofMunicipalities.contains($0.role) }
     }
 
-    /// Through whom he belongs to a school; for a pupil, himself.
+    /// Returns the children through whom the writer belongs to schools; for a pupil, the pupil's own record.
     private static func children(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
         // This brings a pupil's own record and roles along.
         let family = try Directory.children(of: writer, .readMessages, at: now, in: tx)
         return try writer.isPupil ? Directory.children([writer.personID], in: tx) : family
     }
 
-    /// By child, his clubs, courses and programmes of today, by subject and title.
+    /// Returns the IDs of each child's current extracurricular groups, sorted by subject and title.
     private static func furtherGroups(of children: [ChildRecord], at now: Date, in tx: borrowing Transaction) throws -> [UUID: [UUID]] {
         var beside: [UUID: [UUID: String]] = [:]
         // It is the same day at all their schools, unless those are in different zones.
@@ -119,10 +119,10 @@ struct AddressBook: Sendable {
 
 // MARK: - Chosen
 
-/// Somebody, or all of an audience, as a form names them.
+/// A recipient as chosen in a form: one member of an audience, or the whole audience.
 struct Recipient: Sendable, Hashable {
     let audience: Audience
-    /// Nil for all of them.
+    /// The chosen member; nil for the whole audience.
     let personID: UUID?
 
     var key: String { personID.map { "\(audience.key) \($0.text)" } ?? audience.key }
@@ -141,15 +141,15 @@ struct Recipient: Sendable, Hashable {
 }
 
 extension AddressBook {
-    /// People who get a message; whoever was chosen by himself is named.
+    /// The resolved recipients of a message; a value in `people` is true for a person chosen individually.
     struct Addressees: Sendable {
         var people: [UUID: Bool] = [:]
         var audiences: Set<Audience> = []
-        /// Where they belong together, so that the heads of that school know of it and no others.
+        /// The schools that writer and recipients share; only their heads see the message in the log.
         var schools: Set<UUID> = []
     }
 
-    /// Who is meant by what was chosen; nil when somebody is among them whom he may not write to.
+    /// Resolves the chosen recipients into people; nil if the writer may not write to one of them.
     func addressees(_ chosen: [Recipient], on today: Day, in tx: borrowing Transaction) throws -> Addressees? {
         let byAudience = Dictionary(grouping: chosen, by: \.audience)
         let own = entries.filter { byAudience[$0.audience] != nil }

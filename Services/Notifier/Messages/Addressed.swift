@@ -14,13 +14,15 @@ extension Mailbox {
     }
 }
 
-/// To whom messages went, as their writer finds it.
+/// The recipients of some messages, for display as a line of names and audiences.
 struct Addressed: Sendable {
     private let named: [UUID: [UUID]]
     private let people: Correspondents
     private let audiences: AudienceNames
 
-    /// - Parameter schools: whose heads ask; they are not told of people who have to do with other schools only.
+    /// Reads the recipients of these messages.
+    ///
+    /// - Parameter schools: the asking heads' schools; people who belong only to other schools are omitted.
     init(_ messages: [Message], at schools: Set<UUID>? = nil, on today: Day, in tx: borrowing Transaction) throws {
         var named = try Mailbox.named(in: messages.map(\.id), in: tx)
         if let schools {

@@ -21,7 +21,7 @@ struct CorrespondencePage: Page {
 }
 
 extension CorrespondencePage {
-    /// Today, where none is named or a later one.
+    /// The day to show; today if it is omitted or in the future.
     static let day = Input.day("day")
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -16,7 +16,7 @@ struct MailboxPage: Page {
         let files: String?
         /// Whether the message carries a link.
         let hasLink: Bool
-        /// How many have opened what he sent.
+        /// For a sent message, how many recipients have opened it.
         let readers: String?
     }
 
@@ -32,11 +32,11 @@ struct MailboxPage: Page {
     let isSent: Bool
     let pager: Pager?
     let empty: StateBlock?
-    /// For the heads of a school.
+    /// The URL of the log of who wrote to whom; only for the heads of a school.
     let log: String?
-    /// For whoever answers a family that got no letter.
+    /// The URL of the e-mail delivery page; only for users who manage people.
     let fates: String?
-    /// For whoever records who asked to be informed.
+    /// The URL of the applications for alerts; only for users who manage people.
     let applications: String?
 }
 
@@ -47,7 +47,7 @@ extension MailboxPage {
         ).or(false)
         let order = Input.choice("order", .tr("Order"), of: Mailbox.Order.allCases)
         let words = Input.search(.tr("Search"))
-        /// The first is 0.
+        /// The page number, counted from 0.
         let page = Input.whole("page", in: 0...10_000)
     }
 

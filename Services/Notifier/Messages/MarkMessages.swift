@@ -8,7 +8,7 @@ extension Mailbox {
         case read, unread, delete
     }
 
-    /// Does it with those of them that are his; of others nothing is known here.
+    /// Marks or deletes those of the messages that are in this mailbox, and ignores the others.
     func mark(_ messages: [UUID], _ mark: Mark, at now: Date, in tx: borrowing Transaction) throws {
         let own: SQL = "person_id = \(owner) and message_id = any(\(messages)) and deleted_at is null"
         switch mark {
@@ -28,7 +28,7 @@ extension Mailbox {
         }
     }
 
-    /// What nobody has in his box any more loses its words and files; that it went stays known to the school's heads.
+    /// Erases the text and files of messages that are in no mailbox any more; the heads' log still lists them.
     private func forget(_ messages: [UUID], in tx: borrowing Transaction) throws {
         let gone = try tx.rows(
             """

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What one person has written to others, as somebody finds it in his own box.
+/// A message as it appears in one person's mailbox.
 struct Message: Sendable, Equatable {
     let id: UUID
     let writtenBy: UUID
@@ -19,7 +19,7 @@ struct Message: Sendable, Equatable {
     let readAt: Date?
     /// The page on the web that was attached.
     var link: String?
-    /// Where its writer and those whom he wrote to belong together.
+    /// The schools that the writer and the recipients share.
     var schools: Set<UUID> = []
 }
 
@@ -34,11 +34,11 @@ extension Message: Record {
     }
 }
 
-/// Everything that somebody got and sent. Whoever asks, asks about his own.
+/// One person's received and sent messages; every query is limited to the owner's.
 struct Mailbox: Sendable {
     let owner: UUID
 
-    /// What stands first (MS-06).
+    /// The sort order of a mailbox (MS-06).
     enum Order: String, Sendable, CaseIterable {
         case date, unread, read, files, person
     }
@@ -53,10 +53,10 @@ struct Mailbox: Sendable {
         try tx.records("\(Self.columns) where c.person_id = \(owner) and c.deleted_at is null and \(rest)", as: Message.self)
     }
 
-    /// One of his; nil for everybody else's.
+    /// Returns a message from this mailbox; nil if the owner does not have it.
     func message(_ id: UUID, in tx: borrowing Transaction) throws -> Message? { try found("m.id = \(id)", in: tx).first }
 
-    /// What a message answers, and what that one answers, the last first; as far as the owner has it.
+    /// Returns the earlier messages of a reply's thread, latest first, as far as the owner has them.
     func chain(before message: Message, limit: Int = 10, in tx: borrowing Transaction) throws -> [Message] {
         guard let first = message.answers else { return [] }
         let isHis: SQL = "c.person_id = \(owner) and c.deleted_at is null"
@@ -105,7 +105,7 @@ struct Mailbox: Sendable {
     private static let firstReader: SQL =
         "(select r.person_id from message_copy r where r.message_id = m.id and not r.is_sent order by r.is_named desc, r.person_id limit 1)"
 
-    /// Whether somebody has not opened what was sent to him.
+    /// The SQL condition that some recipient has not opened the message `m`.
     private static let waits: SQL =
         "exists (select from message_copy r where r.message_id = m.id and not r.is_sent and r.read_at is null)"
 

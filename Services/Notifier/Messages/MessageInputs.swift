@@ -3,10 +3,10 @@ import Web
 
 /// The fields of a message.
 struct MessageInputs: Inputs {
-    /// Also a parameter of the page, which then has them ticked.
+    /// The recipients; also a query parameter that preselects them.
     let recipients = Input.line("to", maximumLength: 100)
         .converted(.tr("Choose whom you write to."), read: { Recipient(key: $0) }, written: { $0.key }).many
-    /// The message that is answered; then nobody is chosen. Also a parameter of the page.
+    /// The ID of the message being replied to, which replaces the choice of recipients; also a query parameter.
     let answers = Input.identifier("answers").optional
     let subject = Input.line("subject", .tr("Subject"), maximumLength: maximumSubjectLength).or("")
     let text = Input.text("text", .tr("Message"), maximumLength: maximumTextLength).or("")

@@ -6,9 +6,9 @@ import Kernel
 import Postgres
 import Web
 
-/// One message of the reader's; opening it, he has read it.
+/// The page of one message in the user's mailbox; opening it marks it as read.
 struct MessagePage: Page {
-    /// What it answers, as far as the reader has it.
+    /// An earlier message of the thread that the user still has.
     struct Earlier: Encodable, Sendable, Equatable {
         let who: String
         let time: String
@@ -22,7 +22,7 @@ struct MessagePage: Page {
     let section = "messages"
     let id: UUID
     let box: String
-    /// Who wrote it; of one's own, to whom it went.
+    /// The sender, or the recipients if the user wrote the message.
     let who: String
     let time: String
     let text: String
@@ -70,7 +70,7 @@ extension MessagePage {
             }, hasEarlier: !chain.isEmpty, done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil)
     }
 
-    /// A pupil writes to no other family's parents; his own have the message where it was sent to them too.
+    /// Returns the explanation why the user cannot reply; a pupil is told if the parents got the message too.
     private static func silence(about message: Message, _ visit: Visit, in tx: borrowing Transaction) throws -> String {
         guard visit.viewer.isPupil else { return visit.tr("You cannot write to this person any more.") }
         let parents = try Directory.guardians(of: visit.viewer.personID, topic: .messages, on: visit.today, in: tx)

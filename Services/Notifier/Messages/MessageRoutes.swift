@@ -10,7 +10,7 @@ struct MessageRoutes: Sendable {
     struct Marking: Inputs {
         let mark = Input.choice("act", of: Mailbox.Mark.allCases)
         let messages = Input.identifier("message").many
-        /// Where one comes back to.
+        /// The box to return to afterwards: sent or received.
         let box = MailboxPage.query.isSent
     }
 
@@ -37,7 +37,7 @@ struct MessageRoutes: Sendable {
         book.get("/notifier/messages/{message}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 
-    /// Whoever opens a message has read it.
+    /// Returns a message's page and marks the message as read.
     private func open(_ visit: Visit) async throws -> MessagePage {
         let id = try visit.uuid("message")
         let box = Mailbox(owner: visit.viewer.personID)
@@ -58,7 +58,7 @@ struct MessageRoutes: Sendable {
         return .seeOther(reader[inputs.box] == true ? "/notifier/messages?box=sent" : "/notifier/messages")
     }
 
-    /// Whoever has the message has its files.
+    /// Returns an attached file, if the message is in the user's mailbox.
     private func file(_ visit: Visit) async throws -> Answer {
         let message = try visit.uuid("message")
         let file = try visit.uuid("file")

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A message is written, or one is answered.
+/// The handler that sends a new message or a reply.
 struct SendMessage: Sendable {
     let database: Database
     let copies: SendCopies

@@ -1,10 +1,10 @@
 import Foundation
 import Postgres
 
-/// What has come for somebody and he has not opened. Every page's counters ask for it, so it is one statement.
+/// A person's unread messages and unseen answers, read in one statement because every page's counters need them.
 struct UnreadPost: Sendable {
     let messages: Int
-    /// His appeals with an answer that he has not seen, the last asked first.
+    /// The person's appeals with an unseen answer, newest first.
     let answers: [(id: UUID, subject: String)]
 
     init(of person: UUID, in tx: borrowing Transaction) throws {

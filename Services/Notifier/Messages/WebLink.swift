@@ -8,7 +8,7 @@ struct TextPiece: Encodable, Sendable, Equatable {
     /// Nil for plain text.
     let address: String?
 
-    /// What was written, cut where a web address begins and ends; together the pieces are the text again.
+    /// Splits a text into plain pieces and web addresses, which together make up the text again.
     static func all(of text: String) -> [TextPiece] {
         var pieces: [TextPiece] = []
         var rest = text.startIndex
@@ -23,7 +23,7 @@ struct TextPiece: Encodable, Sendable, Equatable {
         return pieces
     }
 
-    /// The sentence goes on behind an address: its stop, and a bracket that was opened before it, are no part of it.
+    /// Returns a web address without the sentence's trailing punctuation and unmatched closing brackets.
     private static func withoutEnd(_ found: Substring) -> Substring {
         var address = found
         var loose = found.filter { $0 == ")" }.count - found.filter { $0 == "(" }.count
@@ -40,9 +40,9 @@ struct TextPiece: Encodable, Sendable, Equatable {
 enum WebLink {
     static let maximumLength = 1_000
 
-    /// An address as a link leads there; nil for what is none.
+    /// Returns the text if it is a valid `http` or `https` address, else nil.
     ///
-    /// Before an `@` could stand the name of another site than the one that it leads to.
+    /// A host with `@` is refused, since what precedes it could pose as another site.
     static func address(_ text: String) -> String? {
         let beginning = text.prefix(8).lowercased()
         guard text.count <= maximumLength, let scheme = ["https://", "http://"].first(where: { beginning.hasPrefix($0) }),
@@ -53,6 +53,6 @@ enum WebLink {
         return text
     }
 
-    /// One that was typed into its own field, where people leave out how it begins.
+    /// Validates an address typed into the link field, adding `https://` if the scheme is missing.
     static func typed(_ text: String) -> String? { address(text.contains("://") ? text : "https://\(text)") }
 }

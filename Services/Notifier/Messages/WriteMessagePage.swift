@@ -12,9 +12,9 @@ struct WriteMessagePage: Page {
         let name: String
         let note: String?
         let isTicked: Bool
-        /// The page puts him above the other teachers of his class.
+        /// Whether this is the class teacher, whom the page lists above the class's other teachers.
         var isClassTeacher = false
-        /// What he is, where `note` names only his subjects.
+        /// The label «class teacher», when `note` names only the person's subjects.
         var office: String?
     }
 
@@ -22,23 +22,23 @@ struct WriteMessagePage: Page {
     struct Section: Encodable, Sendable, Equatable {
         let id: String
         let title: String
-        /// All of them at once; only for who may.
+        /// The checkbox for the whole group; nil unless the user may write to all at once.
         let whole: Box?
         let people: [Box]
-        /// Where they stand one by one, when they do not here.
+        /// The URL that lists the group's people, when this page does not.
         let more: String?
         let isOpen: Bool
         let note: String?
-        /// Whether it stands behind `others`.
+        /// Whether the section is collapsed under the `others` heading.
         var isFolded = false
     }
 
     static let template = "messages/write"
     let title: String
     let section = "messages"
-    /// Whom one answers; then there is nobody to choose.
+    /// The recipient of a reply; if set, no recipients are offered.
     let receiver: String?
-    /// That the child's parents get the answer too.
+    /// The note that the child's parents get the reply too.
     let copied: String?
     let answers: String?
     let school: [Section]
@@ -64,7 +64,7 @@ extension WriteMessagePage {
     static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened)
     /// With more audiences than this, a group's people are listed only when it is opened.
     private static let maximumExpanded = 12
-    /// So many of the school's groups stand above the subject, beside those that are open and the teachers of each child.
+    /// How many of the school's groups are never collapsed, besides opened ones and each child's teachers.
     private static let unfolded = 3
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {

@@ -5,19 +5,19 @@ import Kernel
 import Postgres
 import Web
 
-/// How much one account may write in an hour and in a day: far more than anybody needs, and too little to drown others.
+/// The hourly and daily limits on what one account may write, far above normal use, to prevent flooding.
 enum WritingRate: Sendable, CaseIterable {
     case messages
     /// New questions and complaints.
     case appeals
-    /// Everything that is said in them.
+    /// All entries in appeals, including answers.
     case appealWords
 
-    /// He has written as much as he may for now.
+    /// The error thrown when the writer has reached a limit; `until` is when writing is allowed again.
     struct Reached: Error, Sendable {
         let until: Date
 
-        /// The form once more, with what was typed and with when it can be sent.
+        /// Returns a 429 response that shows the form again, with the typed text and the time when it can be sent.
         func answer(
             _ visit: Visit, beside text: Input<String>, _ again: (FieldErrors) async throws -> some Page
         ) async throws -> Answer {
@@ -28,7 +28,9 @@ enum WritingRate: Sendable, CaseIterable {
         }
     }
 
-    /// - Parameter isStaff: whoever works at a school answers many families.
+    /// Returns the limits.
+    ///
+    /// - Parameter isStaff: whether the writer is staff, who answer many families and get higher limits.
     func maximum(isStaff: Bool) -> (inHour: Int, inDay: Int) {
         switch self {
         case .appeals: (5, 10)

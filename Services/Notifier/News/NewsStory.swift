@@ -6,7 +6,7 @@ import Postgres
 struct NewsStory: Sendable, Equatable {
     let id: UUID
     var publisher: Publisher
-    /// Whose staff wrote it, and may take it back.
+    /// The school whose staff wrote the story and may withdraw it.
     let schoolID: UUID
     let writtenBy: UUID
     let title: String
@@ -16,7 +16,7 @@ struct NewsStory: Sendable, Equatable {
     /// Whether it stands on the school's public page as well (NT-08).
     var isPublic = false
 
-    /// How many stand on one page.
+    /// The number of stories on one page.
     static let page = 30
 
     private static func found(_ condition: SQL, _ limit: Int, in tx: borrowing Transaction) throws -> [NewsStory] {
@@ -35,11 +35,11 @@ struct NewsStory: Sendable, Equatable {
 
     static func one(_ id: UUID, in tx: borrowing Transaction) throws -> NewsStory? { try found("id = \(id)", 1, in: tx).first }
 
-    /// Newest first, one more than a page where there is more.
+    /// Returns a page of stories, newest first, plus one more if a next page exists.
     ///
     /// - Parameters:
-    ///   - publisher: nil for all of them.
-    ///   - before: the last one of the page before.
+    ///   - publisher: nil for all publishers.
+    ///   - before: the last story of the previous page.
     static func all(of publisher: UUID?, before: UUID?, in tx: borrowing Transaction) throws -> [NewsStory] {
         let isHis: SQL = publisher.map { "publisher_id = \($0)" } ?? "true"
         let isEarlier: SQL = before.map { "id < \($0)" } ?? "true"
@@ -62,7 +62,7 @@ struct NewsStory: Sendable, Equatable {
             """)
     }
 
-    /// Nobody finds it any more but those who may publish there.
+    /// Withdraws a story; only those who may publish for its school still see it.
     static func withdraw(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("update news_story set withdrawn_at = \(now) where id = \(id) and withdrawn_at is null")
     }

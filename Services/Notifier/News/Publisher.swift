@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who tells a piece of news (SE-22): an organisation, or an authority that has no cabinet of its own.
+/// The source of a news story (SE-22): an organisation, or an authority that has no account of its own.
 struct Publisher: Sendable, Hashable {
     enum Kind: String, Sendable {
         case organisation
@@ -26,7 +26,7 @@ struct Publisher: Sendable, Hashable {
 
     private static let nobody = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
-    /// Everybody of whom there is news: authorities before organisations, each by name.
+    /// Returns all publishers that have news: authorities before organisations, each sorted by name.
     static func all(in tx: borrowing Transaction) throws -> [Publisher] {
         // From one publisher's newest story to the next publisher's, past all others.
         let newest: SQL = "select publisher_id, publisher_kind, publisher_name from news_story where withdrawn_at is null"
@@ -45,7 +45,7 @@ struct Publisher: Sendable, Hashable {
     /// The sort key.
     private var place: (Int, String, String) { (kind == .organisation ? 1 : 0, name, id.text) }
 
-    /// The same, with schools as they are called now.
+    /// Returns the publishers with each school's current name.
     static func named(_ publishers: [Publisher], in tx: borrowing Transaction) throws -> [Publisher] {
         let schools = Set(publishers.filter { $0.kind == .organisation }.map(\.id))
         let names = Dictionary(try Directory.schools(Array(schools), in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })

@@ -2,14 +2,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Something that an organisation holds, and whoever it is for may come to (SE-22): a fair, a concert, an open day.
+/// An event that an organisation holds, such as a fair, a concert or an open day (SE-22).
 struct SchoolEvent: Sendable, Equatable {
-    /// What can be changed until it is over.
+    /// The event's details, which can be edited until it is over.
     struct Facts: Sendable, Equatable {
         let title: String
         let text: String
         let place: String
-        /// For whom, in the school's words.
+        /// The intended audience, as free text.
         let people: String
         let begins: Date
         let ends: Date
@@ -21,7 +21,7 @@ struct SchoolEvent: Sendable, Equatable {
     /// Grows with every change.
     let version: Int64
     let isCancelled: Bool
-    /// Nil until it is changed.
+    /// When the event was last changed or cancelled; nil if never.
     var changedAt: Date?
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [SchoolEvent] {
@@ -37,9 +37,9 @@ struct SchoolEvent: Sendable, Equatable {
 
     private static func isHeld(by school: UUID?) -> SQL { school.map { "school_id = \($0)" } ?? "true" }
 
-    /// What is still to come or goes on, the next one first; what was cancelled stands among it, so that nobody comes in vain.
+    /// Returns upcoming and ongoing events, soonest first, with cancelled ones so that nobody comes in vain.
     ///
-    /// - Parameter school: nil for all of them.
+    /// - Parameter school: nil for all schools.
     static func coming(of school: UUID?, at now: Date, in tx: borrowing Transaction) throws -> [SchoolEvent] {
         try found("ends_at > \(now) and \(isHeld(by: school)) order by begins_at, id limit 100", in: tx)
     }

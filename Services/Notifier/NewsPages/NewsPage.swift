@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// What organisations and authorities tell everybody, newest first (SE-22).
+/// The list of news from organisations and authorities, newest first (SE-22).
 struct NewsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: UUID
         let title: String
-        /// Who tells it, and when.
+        /// The publisher and the time of publication.
         let note: String
-        /// How it begins.
+        /// The beginning of the story's text.
         let lead: String
         let address: String
     }
@@ -25,12 +25,12 @@ struct NewsPage: Page {
     let title: String
     let section = "announcements"
     let tabs: LinkRow
-    /// Whose news; nil where only one tells any.
+    /// The filter by publisher; nil if there is only one.
     let from: Field?
     let rows: [Row]
     let earlier: String?
     let mayPublish: Bool
-    /// What the reader's schools tell without a sign-in, to be changed by him.
+    /// The links for editing the public pages of the schools that the user publishes for.
     let publicPages: [SchoolLink]
     let empty: StateBlock?
 }

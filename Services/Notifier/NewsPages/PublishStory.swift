@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// News is published and taken back.
+/// The handlers that publish and withdraw news stories.
 struct PublishStory: Sendable {
     /// In whose name news is published.
     enum Sender: Sendable {
@@ -31,7 +31,7 @@ struct PublishStory: Sendable {
     }
 
     struct Fields: Inputs {
-        /// The first of the writer's schools, where nobody is named.
+        /// The publisher; if omitted, the author's first school.
         let sender = Input.line("from", .tr("In whose name"), maximumLength: 36)
             .converted(.tr("Choose one."), read: { Sender($0) }, written: { $0.text }).optional
         /// Read only where the sender is an authority.

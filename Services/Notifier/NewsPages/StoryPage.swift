@@ -9,10 +9,10 @@ struct StoryPage: Page {
     static let template = "news/show"
     let title: String
     let section = "announcements"
-    /// Who tells it, and when.
+    /// The publisher and the time of publication.
     let note: String
     let text: String
-    /// For whoever may publish there.
+    /// The dialog that withdraws the story; only for users who may publish for its school.
     let withdrawal: Confirmation?
     let withdrawn: String?
     let done: String?
@@ -35,7 +35,9 @@ extension StoryPage {
             done: visit.isAsked(.done) ? visit.tr("The news is published.") : nil)
     }
 
-    /// - Throws: *not found* for what was taken back, but for those who may publish there.
+    /// Returns a story and whether the user may publish for its school.
+    ///
+    /// - Throws: `Problem.notFound` for an unknown story, or a withdrawn one that the user may not manage.
     static func found(_ id: UUID, for viewer: Viewer, in tx: borrowing Transaction) throws -> (story: NewsStory, isOwn: Bool) {
         guard let story = try NewsStory.one(id, in: tx) else { throw Problem.notFound }
         let isOwn = try PublishingRight(of: viewer, in: tx).holds(for: story.schoolID)

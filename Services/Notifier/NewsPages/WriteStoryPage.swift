@@ -9,7 +9,7 @@ struct WriteStoryPage: Page {
     static let template = "news/write"
     let title: String
     let section = "announcements"
-    /// In whose name; nil for whoever speaks for one school only.
+    /// The publisher selector; nil if the user publishes for only one school.
     let from: Field?
     /// What an authority is called.
     let authority: Field?

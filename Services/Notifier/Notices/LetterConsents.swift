@@ -3,12 +3,13 @@ import Events
 import Foundation
 import Postgres
 
-/// Which consents letters stand on, and which of them are not there (ID-38).
+/// The consents to data processing on which notifications depend (ID-38).
 ///
-/// What one adult has not answered stops only what goes to him. For a child either parent decides, and the last decision counts: given by
-/// one, it holds for both; taken back by one, no letter tells anybody of the child. While nobody has decided, those wait who were asked in
-/// the cabinet. Of whom Identity has said nothing, he has no cabinet and was never asked there: his letters stand on the application that
-/// the school has (AX-07). A pupil is asked nothing.
+/// An adult's own missing consent stops only what goes to that adult. For a child either parent decides, and the last
+/// decision counts: a consent holds for both parents, and a withdrawal stops everything about the child. While it is
+/// undecided, only those who were asked in the portal get nothing. A person for whom Identity has published no consent
+/// has no account and was never asked: their notifications rest on the application at the school (AX-07). Pupils are
+/// not asked.
 struct LetterConsents: Sendable {
     enum State: Sendable, Equatable {
         case given
@@ -44,17 +45,17 @@ struct LetterConsents: Sendable {
             uniquingKeysWith: { $1 })
     }
 
-    /// Of which of these children no letter tells anybody, the staff included.
+    /// Returns the children whose consent is withdrawn, whom no notification may mention, not even to staff.
     static func takenBack(among children: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
         guard !children.isEmpty else { return [] }
         let consents = try LetterConsents(of: children, in: tx)
         return Set(children.filter { consents.state(of: $0) == .takenBack })
     }
 
-    /// Nil for whoever was never asked.
+    /// Returns the state of a person's consent; nil if it was never asked for.
     func state(of person: UUID) -> State? { states[person] }
 
-    /// Whether nothing goes to somebody but letters about his own access.
+    /// Returns whether a missing consent stops all of a person's notifications, except sign-in e-mails.
     func stop(lettersTo reader: UUID) -> Bool {
         switch states[reader] {
         case nil, .given: false
@@ -63,7 +64,7 @@ struct LetterConsents: Sendable {
         }
     }
 
-    /// Whether nothing that goes to a reader tells of a child.
+    /// Returns whether a missing consent stops notifications about a child to this recipient.
     func stop(lettersAbout child: UUID, to reader: UUID) -> Bool {
         switch states[child] {
         case nil, .given: false

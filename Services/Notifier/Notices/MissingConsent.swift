@@ -4,13 +4,13 @@ import Kernel
 import Postgres
 import Web
 
-/// What keeps a guardian's letters back, with the page where he can decide it.
+/// A missing consent that stops a guardian's e-mails, with the URL of the page where it can be given.
 struct MissingConsent: Encodable, Sendable {
     let text: String
     let href: String
     /// Whose consent it is: a child's name, or «you».
     let person: String
-    /// False for an adult who was only let in: a parent decides, and `href` leads to the reader's letters.
+    /// Whether the user may give the consent; false with delegated access, and `href` then leads to the e-mail page.
     var mayDecide = true
 }
 

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a pupil hears of the courses that he has chosen (CO-3, CO-5): he alone, for his parents have no such section (TS-06).
+/// Writes a pupil's notices of chosen courses (CO-3, CO-5); parents have no such section and get none (TS-06).
 enum NewsOfCourses {
     /// A change that the pupil made himself is not announced, and ends the sign-up's earlier notice.
     static func notice(of signUp: CourseSignUpChanged, version: Int64) -> Notice {
@@ -17,7 +17,7 @@ enum NewsOfCourses {
             isOld: !isNews)
     }
 
-    /// The places that wait for his answer, above his first page as long as they do.
+    /// Returns a home-page line for each offered course place that still awaits the pupil's answer.
     static func waiting(for visit: Visit, _ words: Words, in transaction: borrowing Transaction) throws -> [WaitsForReader] {
         try Notice.ofCourses(of: visit.viewer.personID, in: transaction).filter { notice in
             if case .course(.offered, _, let answerBy?) = notice.facts { visit.now < answerBy } else { false }

@@ -32,7 +32,7 @@ extension Notice {
         /// The account fell below the threshold that the guardians have set.
         case lowBalance(available: Money, threshold: Money)
         case service(ServiceNews, title: String)
-        /// The document by which the budget pays for his meals ends soon.
+        /// The document that entitles the child to meals paid by the budget expires soon.
         case documentEnds(category: String, lastDay: Day)
 
         /// A step of a move to another class or school.
@@ -101,13 +101,13 @@ extension Notice {
         enum State: Sendable, Equatable {
             case cancelled
             case moved(day: Day, number: Int)
-            /// As in the timetable again.
+            /// The lesson is back in its place in the timetable.
             case restored
         }
 
         let id: UUID
         let subject: String
-        /// Where the timetable has it.
+        /// The lesson's original day in the timetable.
         let day: Day
         let number: Int
         let state: State
@@ -119,7 +119,7 @@ extension Notice {
     struct Bill: Sendable, Equatable {
         let tillName: String
         let items: [SoldItem]
-        /// Without what the budget paid.
+        /// The amount charged to the family, without what the budget paid.
         let amount: Money
         var fromBudget: Money?
     }
@@ -137,7 +137,7 @@ extension Notice {
     enum CertificateNews: Sendable, Equatable {
         case activated
         case requestDeclined(reason: String)
-        /// Both parts of a contract's price.
+        /// A contract's price is reserved, split into the certificate's part and the parents' part.
         case reserved(programme: String, certificate: Money, parents: Money)
         /// The parents' part is above what they agreed to (CE-7).
         case splitWaits(programme: String, parents: Money, contractID: UUID)

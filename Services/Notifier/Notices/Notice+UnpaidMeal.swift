@@ -1,7 +1,7 @@
 import Events
 
 extension Notice {
-    /// There is no money, or no account that it could be on.
+    /// The refusal reasons that mean an unpaid meal: too little money, or no open account.
     static let unpaidReasons: Set<DeclineReason> = [.notEnoughMoney, .noAccount, .accountClosed]
 
     /// A meal with the class that the child has eaten and could not pay.

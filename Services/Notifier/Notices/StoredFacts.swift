@@ -101,7 +101,7 @@ struct StoredFacts: Codable, Sendable {
         }
     }
 
-    /// Without `value`, `previous` and `below`: an earlier version then leaves the notice out, and mistakes it for no other.
+    /// Stores certificate news without `value`, `previous` or `below`, so that an older version skips the notice.
     private mutating func store(_ news: Notice.CertificateNews) {
         switch news {
         case .activated: certificate = .activated

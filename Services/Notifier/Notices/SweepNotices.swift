@@ -7,12 +7,12 @@ import Messaging
 import Postgres
 import Service
 
-/// Deletes notices that are past the operator's term; without a term, none.
+/// The scheduled job that deletes notices older than the retention period, if the operator has set one.
 ///
-/// A notice goes when its day, its moment and its last change are all older than the term: a correction of an old mark waits for its letter.
+/// A notice's day, time and last change must all be older, so that a corrected old mark survives until its digest.
 struct SweepNotices: RepeatedWork {
     static let name = "old notices"
-    /// Letters look back 14 days, the price of a day's meals 30, the staff's page of comings and goings 60.
+    /// The shortest retention: digests look back 14 days, the price of meals 30, the staff's arrivals page 60.
     static let minimumDays = 60
     static let term = RetentionTerm(
         "retention.noticeDays", of: "notices, which families see as a child's past days", defaultDays: 0, minimumDays: minimumDays)

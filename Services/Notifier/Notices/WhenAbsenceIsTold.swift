@@ -59,7 +59,7 @@ enum WhenAbsenceIsTold {
         """
     }
 
-    /// So far ahead the class's page shows notes, in days.
+    /// How many days ahead the class's page shows absence notes.
     private static let ahead = 180
 
     /// By class, how many notes about its pupils nobody has confirmed, of those that are not over on a day.

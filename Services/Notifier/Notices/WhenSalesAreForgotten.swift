@@ -4,8 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A purchase that both Canteen and Ledger have lost leaves the feed, as one that was undone does. If its till sends it again, it returns
-/// under the new epoch.
+/// Removes from the feed the purchases that both Canteen and Ledger have lost, as if they were undone.
+///
+/// If a till sends one again, it returns under the new epoch.
 enum WhenSalesAreForgotten {
     /// A class's meal belongs to a day up to a week before it was sold.
     private static let daysBefore = 8

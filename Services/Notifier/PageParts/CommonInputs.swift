@@ -4,7 +4,7 @@ import Web
 // Inputs that several forms and pages of Notifier have.
 
 extension Input<Bool> {
-    /// `?done=1`: the page is shown after its form was taken.
+    /// `?done=1`: the page is shown after its form was saved.
     static var done: Input { tick("done", value: "1") }
 
     /// A box that is ticked by being sent, whatever its value; it is read with `FormReader.has(_:)`.

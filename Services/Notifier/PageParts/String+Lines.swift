@@ -1,4 +1,4 @@
 extension String {
-    /// With the empty ones.
+    /// The text's lines, including empty ones.
     var textLines: [String] { split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map(String.init) }
 }

@@ -19,7 +19,7 @@ struct EditSchoolPage: Page {
     let section = "announcements"
     let name: String
     let action: String
-    /// What everybody reads; nil while the page is closed.
+    /// The URL of the public page; nil while the page is closed.
     let shown: String?
     /// Whether the school has switched the informer off, which hides the page whatever is ticked here.
     let isSwitchedOff: Bool

@@ -15,7 +15,7 @@ struct PublicSchool: Sendable {
     let news: [NewsStory]
     let day: Day
 
-    /// So many pieces of news stand on the page.
+    /// The maximum number of news stories on the page.
     private static let maximumNews = 10
 
     /// Nil for a school that has no open page, or has switched the informer off.
@@ -64,7 +64,7 @@ final class RecentSchools: Sendable {
         return school
     }
 
-    /// Whoever has changed something sees it at once; another copy of the service follows within the minute.
+    /// Drops a school from this instance's cache after a change; other instances follow within a minute.
     func forget(_ id: UUID) { kept.withLock { $0[id] = nil } }
 
     private static func isFresh(_ kept: Kept, at now: Date) -> Bool { abs(now.timeIntervalSince(kept.readAt)) < seconds }

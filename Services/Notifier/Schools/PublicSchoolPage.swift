@@ -11,12 +11,12 @@ struct PublicSchoolPage: Page {
         let question: String
         let name: String
         let phone: String
-        /// As a telephone dials it; nil without one.
+        /// The phone number for a `tel:` link; nil if there is none.
         let number: String?
     }
 
     struct Shift: Encodable, Sendable, Equatable {
-        /// Nil where there is only one.
+        /// The shift's title; nil if the school has only one shift.
         let title: String?
         let bells: [Line]
     }
@@ -92,7 +92,7 @@ extension PublicSchoolPage {
     }
 }
 
-/// The schools that speak to everybody, by name.
+/// The list of schools that have a public page, sorted by name.
 struct PublicSchoolsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String

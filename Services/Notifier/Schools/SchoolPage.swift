@@ -4,17 +4,17 @@ import Postgres
 
 /// What a school has decided about its public page (NT-08).
 struct SchoolPage: Sendable, Equatable {
-    /// What stands on it only where the school has ticked it.
+    /// An optional section of the page, shown only if the school has ticked it.
     enum Part: String, Sendable, CaseIterable {
         case contacts, bells, holidays, menu
     }
 
     let schoolID: UUID
-    /// Without this nobody finds the page.
+    /// Whether the page is published; otherwise it is not found.
     var isOpen = false
     var address = ""
     var about = ""
-    /// All of them, until the school says otherwise.
+    /// The sections that are shown; all by default.
     var shows = Set(Part.allCases)
 
     static func of(_ school: UUID, in tx: borrowing Transaction) throws -> SchoolPage? {

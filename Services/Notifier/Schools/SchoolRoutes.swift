@@ -3,7 +3,7 @@ import HTTPTypes
 import Postgres
 import Web
 
-/// The pages on which schools speak to everybody, and where a school decides what stands there.
+/// The routes of schools' public pages, and of the form that edits them.
 enum SchoolRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         book.open(.get, "/notifier/schools") { .page(try await PublicSchoolsPage(for: $0, database)) }

@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Bells, holidays and menus as others tell them, kept for the public pages of schools.
+/// Stores the bells, holidays and menus that other services publish, for the schools' public pages.
 enum WhatSchoolsTell {
-    /// So many days a menu stays.
+    /// How many days a past menu is stored.
     private static let days = 14
 
     static func remember(menus: [Received<MenuPublished>], at now: Date, in tx: borrowing Transaction) throws {

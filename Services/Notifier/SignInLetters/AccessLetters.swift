@@ -5,11 +5,10 @@ import Kernel
 import Postgres
 import Web
 
-/// Letters about somebody's own access: asked for by Identity, each identifier is one letter. They are written when they are
-/// asked for, and go before all others.
+/// Renders and queues the sign-in e-mails that Identity requests, one per ID, ahead of all other e-mail.
 struct AccessLetters: Sendable {
     let pages: Pages
-    /// The clock of whoever belongs to no school.
+    /// The time zone for recipients who belong to no school.
     let zone: SchoolZone
 
     func take(_ commands: [SendAccessLetter], at now: Date = Date(), in tx: borrowing Transaction) throws {

@@ -3,7 +3,7 @@ import Foundation
 
 /// Where the people of each class are after a change of year was applied, or after it was undone.
 struct ClassMoves: Sendable {
-    /// By the class that they were in.
+    /// The pupils, by the class that they were in before the move.
     private var pupils: [UUID: [UUID]] = [:]
     /// By class, the classes that it has become.
     private var successors: [UUID: Set<UUID>] = [:]
@@ -22,8 +22,10 @@ struct ClassMoves: Sendable {
         }
     }
 
-    /// The same people, in the classes as they are now. Families are named child by child, for a class may be divided or joined, and
-    /// somebody may stay behind. Staff are those of the class that it has become.
+    /// Returns the audiences that reach the same people after the move.
+    ///
+    /// Families are listed child by child, since a class may be split or merged and a pupil may stay behind. Staff
+    /// audiences follow the successor class.
     func carry(_ audiences: Set<Audience>) -> Set<Audience> {
         Set(
             audiences.flatMap { audience -> [Audience] in

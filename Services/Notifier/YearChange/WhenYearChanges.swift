@@ -5,8 +5,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Notifier's part in a change of year (MV-12, MV-13): what was said to a class stays with its people, and never reaches the children
-/// and the teacher who have its name afterwards. Nobody is told anything of the change itself.
+/// Readdresses a class's announcements and staff notices to its people at a change of year (MV-12, MV-13).
+///
+/// They never reach the pupils and teacher who inherit the class's name. Nobody is notified of the change itself.
 enum WhenYearChanges {
     static let hearing = Hearing(queue: "notifier.years", [.each(YearChangeChanged.self) { try react(to: $0, in: $1, $2) }])
 
@@ -15,8 +16,10 @@ enum WhenYearChanges {
         try outbox.publish(NotifierFollowedYear(part: part), in: tx)
     }
 
-    /// Needs no pupil's new place, so the feed calls it too: the answer may wait for the last of them, and a class's past must not be
-    /// open to its new families meanwhile.
+    /// Readdresses announcements and notices when a change is applied or undone.
+    ///
+    /// It needs no pupil's new place, so the feed calls it too: the confirmation may wait for the last place, and a
+    /// class's past must not be open to its new families meanwhile.
     ///
     /// - Returns: false for a state that is older than the known one.
     @discardableResult
@@ -57,7 +60,9 @@ enum WhenYearChanges {
         return min(heard.time, try Directory.zone(of: heard.event.schoolID, in: tx).start(of: day + 1))
     }
 
-    /// Notes what was said to classes since the school last changed sides, with whom it reaches on that side.
+    /// Records the audiences of class announcements and staff notices that are not recorded yet, up to `moment`.
+    ///
+    /// - Parameter areOfNewClasses: whether they were addressed while the change was applied.
     private static func noteWords(of change: YearChangeChanged, until moment: Date, areOfNewClasses: Bool, in tx: borrowing Transaction)
         throws
     {
@@ -82,7 +87,7 @@ enum WhenYearChanges {
         let audiences: Set<Audience>
     }
 
-    /// Always from what was noted, so that any number of applications and undoings end as one does.
+    /// Rewrites the audiences from the recorded originals, so that repeated applying and undoing gives one result.
     private static func readdress(along change: YearChangeChanged, isApplied: Bool, in tx: borrowing Transaction) throws {
         let moves = ClassMoves(change, forwards: isApplied)
         let words = try tx.records(
@@ -110,7 +115,7 @@ enum WhenYearChanges {
             """)
     }
 
-    /// Takes somebody who is forgotten out of the audiences that name him.
+    /// Removes an erased pupil from the audiences that name the pupil.
     static func forget(_ person: UUID, in tx: borrowing Transaction) throws {
         for key in [Audience(.guardians, person).key, Audience(.pupils, person).key] {
             try tx.execute("update announcement set audiences = array_remove(audiences, \(key)) where audiences && \([key])")

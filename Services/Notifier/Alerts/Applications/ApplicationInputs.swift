@@ -1,7 +1,7 @@
 import Kernel
 import Web
 
-/// The fields of an application to be informed.
+/// The inputs of a parent's paper application to receive alerts.
 struct ApplicationInputs: Inputs {
     let phone = Input.line("phone", .tr("Telephone"), maximumLength: 40).assisted(type: "tel")
         .converted(phoneError, read: { InformationApplication.phone($0) }, written: { $0 }).explained(phoneError)
@@ -10,7 +10,7 @@ struct ApplicationInputs: Inputs {
         hint: .tr("An address that the parent has confirmed in the cabinet goes before this one.")
     ).assisted(type: "email").converted(emailError, read: { EmailAddress($0)?.text }, written: { $0 }).explained(emailError)
     let day = Input.day("day", .tr("Date of the application")).within(days: -3660...0).explained(.tr("Choose a day up to today."))
-    /// The ticked ones of ``ApplicationOption``; one that is not offered means nothing.
+    /// The values of the ticked ``ApplicationOption``s; a value that is not offered is ignored.
     let options = Input.line("on", maximumLength: 100).many
 
     private static let phoneError = Phrase.tr("Write a number like +7 916 123-45-67.")

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One family's application, as the responsible employee writes it down from the paper (AX-07).
+/// The form in which a staff member records a family's paper application for alerts (AX-07).
 struct ApplicationPage: Page {
     struct Box: Encodable, Sendable, Equatable {
         let id: String
@@ -25,7 +25,7 @@ struct ApplicationPage: Page {
     let day: Field
     let wishes: [Box]
     let wrongWishes: String?
-    /// Nil while there is no application.
+    /// The dialog that ends the application; nil while there is none.
     let end: Confirmation?
 }
 

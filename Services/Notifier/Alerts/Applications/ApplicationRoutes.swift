@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The responsible employee records who asked to be informed (AX-07).
+/// The routes by which a staff member records families' applications for alerts (AX-07).
 struct ApplicationRoutes: Sendable {
     static let inputs = ApplicationInputs()
     let database: Database

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Families that have asked to be informed, and where the responsible employee finds one that asks now (AX-07).
+/// The list of families who have applied for alerts, with a search for a parent who applies now (AX-07).
 struct ApplicationsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -17,7 +17,7 @@ struct ApplicationsPage: Page {
     let title: String
     let section = "messages"
     let words: Field
-    /// Who was looked for.
+    /// The parents that the search has found.
     let found: [Row]
     let hasFound: Bool
     let rows: [Row]
@@ -26,9 +26,9 @@ struct ApplicationsPage: Page {
     let done: String?
 }
 
-/// Adults who answer for a pupil of the reader's schools.
+/// Finds the guardians of pupils at the schools where the user manages people.
 struct Applicants: Sendable {
-    /// The reader's, by name.
+    /// The IDs of the user's schools, sorted by name.
     private let own: [UUID]
     private let today: Day
 
@@ -39,7 +39,7 @@ struct Applicants: Sendable {
         today = visit.today
     }
 
-    /// Their children at these schools, school by school; whoever has none there is left out.
+    /// Returns each person's children at the user's schools; a person without any is omitted.
     func children(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: [ChildRecord]] {
         let grants = try Directory.grants(of: people, on: today, in: tx).filter { $0.topics.contains(.attendance) }
         let guardians = Dictionary(grouping: grants, by: \.childID)

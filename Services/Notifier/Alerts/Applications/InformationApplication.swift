@@ -3,8 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A family has asked the school to be told of its child's entry and exit (AX-07): by an application that states a telephone and an
-/// e-mail address. What is free stays free. It is made to one school, and says nothing about what another one tells.
+/// A family's written request for alerts of its child's entry and exit, with a phone and an e-mail address (AX-07).
+///
+/// What is free stays free. It is made to one school, and does not cover another school's alerts.
 struct InformationApplication: Sendable, Equatable {
     let personID: UUID
     let schoolID: UUID
@@ -13,12 +14,12 @@ struct InformationApplication: Sendable, Equatable {
     let phone: String
     let day: Day
 
-    /// Those that these people have made to these schools, the latest first.
+    /// Returns these people's applications to these schools, latest first.
     static func of(_ people: [UUID], at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
         try found("person_id = any(\(people))", at: schools, in: tx)
     }
 
-    /// All that were made to these schools, the latest first.
+    /// Returns all applications to these schools, latest first.
     static func all(at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
         try found("true", at: schools, in: tx)
     }
@@ -31,7 +32,7 @@ struct InformationApplication: Sendable, Equatable {
             """, as: InformationApplication.self)
     }
 
-    /// A later one takes the place of the one before.
+    /// Stores the application, replacing the person's earlier one at the same school.
     func record(by employee: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -4,9 +4,9 @@ import Kernel
 import Postgres
 import Web
 
-/// What staff read of errands that belong together, on their home page and in the letter.
+/// The text and link of a group of staff tasks, as shown on the home page and in the e-mail.
 struct ErrandLine: Sendable, Equatable {
-    /// Names no child, because telephones show it.
+    /// The heading; it names no child, because it appears in push notifications.
     let title: String
     let text: String
     let action: String
@@ -83,7 +83,7 @@ struct ErrandLine: Sendable, Equatable {
         }
     }
 
-    /// All that waits for the reader, to be shown above everything else.
+    /// Returns a line for each group of the user's open tasks, to be shown at the top of the page.
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let open = try StaffErrand.open(for: visit.viewer, on: visit.today, in: tx)
         let names = try Names(for: Array(open.joined()), in: tx)

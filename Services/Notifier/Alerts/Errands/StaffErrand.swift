@@ -5,41 +5,41 @@ import Kernel
 import Postgres
 import Service
 
-/// Something that staff should see to: it stands on their home page until it is done, and is told to them once.
+/// A task for staff, which is shown on their home page until it is done and is sent to them once.
 struct StaffErrand: Sendable, Equatable {
     enum Kind: String, Sendable {
         /// A child has eaten with his class and has no money for it: for the class teacher.
         case unpaidMeal
         /// The next day has no menu, and the federal monitoring waits for it (BY-19): for the kitchen.
         case missingMenu
-        /// Somebody has come to one of the staff (BY-09): for him alone.
+        /// A visitor has come to see a staff member (BY-09): for that person only.
         case visitor
-        /// A teacher asks for a control work against a norm: for the heads of the school.
+        /// A teacher asks permission for a major test that breaks a scheduling norm: for the heads of the school.
         case controlWorkAsked
         /// The answer to such a request: for the teacher.
         case controlWorkAllowed, controlWorkDeclined
-        /// A turnstile is silent: for those who manage the school's devices.
+        /// A turnstile has stopped reporting: for those who manage the school's devices.
         case silentDevice
-        /// His gradebooks lack something, and he was reminded of it: for the teacher.
+        /// A reminder that a teacher's gradebooks are incomplete: for that teacher.
         case gradebookReminder
     }
 
     let id: UUID
     let kind: Kind
     let schoolID: UUID
-    /// Whose class teacher it is for; nil: for the kitchen.
+    /// The class that the task concerns; nil for a task without one, such as the kitchen's.
     let classID: UUID?
     let childID: UUID?
     let day: Day
     /// When a menu is due, or when a device was last heard.
     let until: Date?
-    /// For whom it is, where it is for one person and for no role.
+    /// The addressee, if the task is for one person rather than a role.
     let personID: UUID?
-    /// Who has come, which device is silent, or the subject and day of a control work.
+    /// The visitor's name, the silent device, or the subject and day of a major test.
     let about: String?
     /// The group that is to write a control work; nil for a whole class.
     var groupID: UUID?
-    /// What gradebooks lack: period marks, pupils' marks, topics, homework.
+    /// For a gradebook reminder, the counts of missing period marks, pupils short of marks, topics and homework.
     var counts: [Int] = []
 
     /// Whether it is for somebody who holds this role.
@@ -68,14 +68,14 @@ struct StaffErrand: Sendable, Equatable {
         }.compactMap(\.self)
     }
 
-    /// What belongs together: the children of a class on a day.
+    /// The key by which tasks are grouped into one line, such as the unpaid meals of a class on one day.
     struct Place: Hashable, Sendable {
         let kind: Kind
         let school: UUID
         let schoolClass: UUID?
         let person: UUID?
         let day: Day
-        /// The errand itself, where it is joined with no other.
+        /// The task's own ID, for a kind that is never grouped.
         let own: UUID?
     }
 
@@ -83,7 +83,7 @@ struct StaffErrand: Sendable, Equatable {
         Place(kind: kind, school: schoolID, schoolClass: classID, person: personID, day: day, own: kind == .gradebookReminder ? id : nil)
     }
 
-    /// What waits for one of the staff, by what belongs together: menus until they are there, meals on their own day.
+    /// Returns a staff member's open tasks, grouped by ``Place``; a task whose day has passed is omitted.
     static func open(for viewer: Viewer, on today: Day, in transaction: borrowing Transaction) throws -> [[StaffErrand]] {
         let roles = viewer.isPupil ? [] : try Directory.roles(of: viewer.personID, in: transaction)
         guard !roles.isEmpty else { return [] }

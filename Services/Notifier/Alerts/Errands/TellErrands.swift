@@ -7,7 +7,7 @@ import Postgres
 import Service
 import Web
 
-/// Tells staff what they should see to, by the ways on which they hear of announcements: one letter for what comes together.
+/// The scheduled job that sends new tasks to staff over their announcement channels, one message per group.
 struct TellErrands: RepeatedWork {
     static let name = "errands of staff"
 
@@ -22,12 +22,12 @@ struct TellErrands: RepeatedWork {
         logger = parts.logger
     }
 
-    /// A tutor confirms a whole class at once: so long its refusals are gathered.
+    /// How long a task waits to be grouped with others, since a tutor confirms a whole class's meals at once.
     static let gathering: TimeInterval = 60
 
     func round() async throws -> Int { try await tell(at: Date()) }
 
-    /// - Returns: how many errands were told of.
+    /// Sends the tasks that are due and returns their count.
     func tell(at now: Date) async throws -> Int {
         let due: SQL = "select school_id from staff_errand where told_at is null and not ended"
         return try await Round.together("school", due: due, in: database) { try await tell(of: $0, at: now) }

@@ -4,8 +4,10 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A teacher asks for a control work against a norm (JR-12). The heads read the request until one of them answers; then the teacher
-/// reads the answer for a few days. One row holds first the request and then the answer.
+/// Stores a task for a teacher's request to hold a major test against a norm (JR-12).
+///
+/// The heads see the request until one of them answers; then the teacher sees the answer for a few days. One row holds
+/// first the request and then the answer.
 enum WhenControlWorkIsAsked {
     /// For how many more days an answer stays on the teacher's home page.
     private static let answerDays = 3

@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A turnstile says nothing when it should: whoever manages the school's devices is told once, and reads it until it speaks.
+/// Stores a task for the device managers when a turnstile stops reporting, and ends it when reports resume.
 enum WhenDeviceIsSilent {
-    /// An errand is shown until its day. This one has none, and all silent devices of a school stand in one line.
+    /// A far-future last day, so that these tasks never expire and a school's silent devices share one line.
     private static let lastDay = Day(daysSince1970: 84_005)
 
     static func remember(_ received: [Received<SilenceChanged>], in tx: borrowing Transaction) throws {

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The federal monitoring waits for a menu that is not there (BY-19): the kitchen reads it on its home page until it is.
+/// Stores a task for the kitchen while a menu that the federal monitoring expects is missing (BY-19).
 enum WhenMenuIsMissing {
     static func remember(_ received: [Received<MenuDue>], in tx: borrowing Transaction) throws {
         for one in received.sorted(by: { ($0.event.schoolID, $0.version) < ($1.event.schoolID, $1.version) }) {

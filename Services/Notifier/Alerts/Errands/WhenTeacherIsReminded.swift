@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A teacher is reminded of his gradebooks: he is told once, and reads what is left until it is done or the period is closed.
+/// Stores a task for a teacher who is reminded of incomplete gradebooks, until they are done or the period closes.
 enum WhenTeacherIsReminded {
     static func remember(_ received: [Received<GradebookReminderChanged>], in tx: borrowing Transaction) throws {
         for one in received.sorted(by: { ($0.event.reminderID, $0.version) < ($1.event.reminderID, $1.version) }) {

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The guard has let somebody in (BY-09): whoever he comes to is told at once, and reads it until the visitor has gone.
+/// Stores a task for the staff member whom a visitor has come to see, until the visitor leaves (BY-09).
 enum WhenVisitorComes {
     static func remember(_ received: [Received<VisitChanged>], in tx: borrowing Transaction) throws {
         for one in received.sorted(by: { ($0.event.visitID, $0.version) < ($1.event.visitID, $1.version) }) {

@@ -6,12 +6,12 @@ import Postgres
 
 /// How the cancelled and moved lessons of a class's day differ from those that were known before its event came.
 struct ChangesOfDay: Sendable {
-    /// A lesson that is not as in the timetable, or is again.
+    /// A lesson that is cancelled, moved, or restored to its place in the timetable.
     struct Change: Sendable, Equatable {
         let lessonID: UUID
         let subject: String
         let groupID: UUID?
-        /// Where the timetable has it.
+        /// The lesson's original place in the timetable.
         let home: LessonMove.Hour
         /// Where it is moved to.
         var target: LessonMove.Hour?
@@ -19,12 +19,12 @@ struct ChangesOfDay: Sendable {
 
         var hours: [LessonMove.Hour] { [home, target].compactMap(\.self) }
 
-        /// Other bells or another spelling of the subject make no new change.
+        /// Returns whether both are the same change; other bell times or a respelt subject do not count.
         func isSame(as other: Change) -> Bool { lessonID == other.lessonID && state == other.state }
     }
 
     let event: ClassDayChanged
-    /// False for a republished day, and for one that is heard of for the first time.
+    /// Whether families are notified; false for a republished day and for one received for the first time.
     let isNews: Bool
     let added: [Change]
     let removed: [Change]

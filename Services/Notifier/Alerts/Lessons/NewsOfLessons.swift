@@ -4,12 +4,12 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Tells families of a lesson that is cancelled or moved for today or tomorrow, and of whatever becomes of that lesson afterwards.
+/// Notifies families of a lesson cancelled or moved for today or tomorrow, and of later changes to that lesson.
 ///
-/// A child has at most one standing notice for a lesson. A move between two days comes in the events of both, in any order: the second
-/// finds the notice of the first.
+/// A child has at most one active notice for a lesson. A move between two days comes in the events of both, in any
+/// order: the second finds the notice of the first.
 struct NewsOfLessons {
-    /// Notices of a lesson are looked for so many days back: more than Journal publishes ahead.
+    /// How many days back earlier notices of a lesson are searched; more than Journal publishes ahead.
     private static let memory = 14
 
     private struct Key: Hashable {
@@ -28,7 +28,9 @@ struct NewsOfLessons {
     private let now: Date
     private var today: Day { zone.day(of: now) }
 
-    /// - Parameter days: by class, so that copies take their locks in one order.
+    /// Writes the notices and plans the alerts for changed days.
+    ///
+    /// - Parameter days: sorted by class, so that all instances take their locks in one order.
     static func tell(_ days: [ChangesOfDay], at now: Date, in tx: borrowing Transaction) throws {
         for changes in days where changes.isNews || !changes.removed.isEmpty {
             // Two copies may have the two days of one move.
@@ -70,7 +72,7 @@ struct NewsOfLessons {
         LiveFeed.touch(notices.map(\.childID))
     }
 
-    /// Nil when the change is further off than tomorrow or over, unless it corrects a notice that still matters.
+    /// Returns the notice of a change; nil if the lesson is over or after tomorrow, unless it corrects a live notice.
     private func notice(of change: ChangesOfDay.Change, for child: UUID, after last: Notice?) -> Notice? {
         func end(_ hour: LessonMove.Hour) -> Date { hour.endsAt.map { zone.date(hour.day, $0) } ?? zone.start(of: hour.day + 1) }
         let isSoon = change.state != .restored && change.hours.contains { $0.day <= today + 1 && end($0) > now }
@@ -94,9 +96,9 @@ struct NewsOfLessons {
 
     private static func key(of notice: Notice) -> Key? { notice.lesson.map { Key(child: notice.childID, lesson: $0.id) } }
 
-    /// What each reader was told last of each lesson.
+    /// Returns the lesson state that was last sent to each recipient on each channel.
     ///
-    /// - Parameter notices: each lesson's in their order.
+    /// - Parameter notices: each lesson's notices, oldest first.
     private static func lastHeard(of notices: [Notice], in tx: borrowing Transaction) throws -> [Reader: Notice.ChangedLesson.State] {
         guard !notices.isEmpty else { return [:] }
         let told = try tx.rows(

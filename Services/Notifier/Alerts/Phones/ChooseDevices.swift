@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// «Подписка»: a browser tells its reader from now on, or no longer.
+/// The handlers that add, renew and remove a browser's web push subscription on the «Подписка» page.
 struct ChooseDevices: Sendable {
     struct Fields: Inputs {
         let address = Input.secret("address", maximumLength: PushAddress.maximumLength)
@@ -18,7 +18,7 @@ struct ChooseDevices: Sendable {
         let address = ChooseDevices.inputs.address
         let key = ChooseDevices.inputs.key
         let secret = ChooseDevices.inputs.secret
-        /// The address that is replaced; not every browser says it.
+        /// The push endpoint that is being replaced; not every browser sends it.
         let previous = Input.secret("previous", maximumLength: PushAddress.maximumLength).optional
     }
 
@@ -27,7 +27,7 @@ struct ChooseDevices: Sendable {
     let database: Database
     let push: PushService?
 
-    /// `subscribe.js` fills in what the browser's push service has given it.
+    /// Stores the subscription that `subscribe.js` posts, and queues a test notification.
     func add(_ visit: Visit) async throws -> Answer {
         let device = try await subscription(visit)
         try await database.transaction { tx in
@@ -44,7 +44,7 @@ struct ChooseDevices: Sendable {
         return .seeOther("/notifier/subscription?saved=on")
     }
 
-    /// `push.js` sends the subscription with which a browser has replaced its last one.
+    /// Stores the subscription that `push.js` posts after the browser has replaced its previous one.
     func renew(_ visit: Visit) async throws -> Answer {
         let device = try await subscription(visit)
         let previous = try await visit.formReader().read(Self.renewalInputs.previous)

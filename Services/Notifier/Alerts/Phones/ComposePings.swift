@@ -6,12 +6,13 @@ import Postgres
 import Service
 import Web
 
-/// Makes pings of the alerts that are due for telephones (BY-13): nothing at night, nothing that is no longer true, old, or none of the
-/// reader's business any more.
+/// Turns due push and gateway alerts into queued pings (BY-13).
+///
+/// Alerts wait through quiet hours, and are dropped if outdated, expired or no longer open to the recipient.
 struct ComposePings: Sendable {
     let catalogue: Catalogue
 
-    /// So many alerts are looked at together.
+    /// The maximum number of alerts processed in one batch.
     static let portion = 500
 
     /// The notices that share one ping; each urgent kind gets a ping of its own.
@@ -35,7 +36,7 @@ struct ComposePings: Sendable {
         }
     }
 
-    /// - Returns: how many alerts were looked at.
+    /// Processes one batch of due alerts and returns its size.
     func compose(for readers: ItemFilter = .all, at now: Date, in tx: borrowing Transaction) throws -> Int {
         // Copies share the alerts: which one is at, the others pass by.
         let rows = try tx.rows(
@@ -89,7 +90,7 @@ struct ComposePings: Sendable {
             """)
     }
 
-    /// One for each child, and one more for each urgent kind.
+    /// Returns a person's pings for these notices: one for each child, and one more for each urgent kind.
     private func pings(
         _ told: [Notice], to person: UUID, by channel: AlertChannel, _ due: DueAlerts, at now: Date
     ) -> [Ping] {

@@ -7,11 +7,11 @@ import Kernel
 import Service
 import Web
 
-/// Hands a few words to a program of the operator's, which sends them on as SMS or by a messenger.
+/// Sends short texts to the operator's gateway, which forwards them as SMS or through a messenger.
 ///
-/// Requests are signed as Standard Webhooks does it, for which there are readers in every language; see `deploy/manual/gateway.md`.
+/// Requests are signed as in Standard Webhooks, which has libraries in every language; see `deploy/manual/gateway.md`.
 struct Gateway: Sendable {
-    /// What people call it on the page where they choose: «SMS».
+    /// The channel's name on the subscription page, such as «SMS».
     let title: String
     private let address: String
     private let key: SymmetricKey
@@ -74,7 +74,7 @@ struct Gateway: Sendable {
         return "v1,\(Data(HMAC<SHA256>.authenticationCode(for: said, using: key)).base64EncodedString())"
     }
 
-    /// What may be the fault of a setting is tried again: the operator mends it, and nothing is lost.
+    /// Maps the gateway's response to an outcome. Errors that a wrong setting could cause are retried, not dropped.
     private static func outcome(_ answer: HTTPClient.Answer, _ now: Date) -> PingOutcome {
         let said = "answered \(answer.status.code) \(String(decoding: answer.body.prefix(200), as: UTF8.self))"
         switch answer.status.code {

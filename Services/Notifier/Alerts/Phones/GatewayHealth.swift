@@ -1,9 +1,9 @@
 import Postgres
 import Service
 
-/// Texts that the operator's gateway does not take: he reads why, and the pages go on.
+/// The non-vital readiness check that reports texts which the SMS gateway keeps failing to accept.
 enum GatewayHealth {
-    /// So many times may happen to any gateway.
+    /// The number of attempts at one text from which the check fails; fewer happen with any gateway.
     private static let usual = 3
 
     static func check(_ parts: Parts) -> ReadinessCheck {

@@ -4,24 +4,26 @@ import Kernel
 import Postgres
 import Web
 
-/// Tells the owner of a subscription that its push service has ended it: by one letter, and at home and under «Подписка» until he switches it on again.
+/// Informs a user that the push service has ended a subscription of theirs.
+///
+/// They get one e-mail, and a note on the home and «Подписка» pages until they subscribe again.
 struct LostDevices: Sendable {
     private struct Letter: Sendable {
         let sentence: String
         let address: String
     }
 
-    /// For so long a lost device is spoken of.
+    /// How long a lost subscription is remembered and shown to its owner.
     static let memory: TimeInterval = 30 * 86_400
-    /// The letter waits so long: the browser may bring a new subscription by itself.
+    /// How long the e-mail is delayed, since the browser may renew the subscription by itself.
     static let grace: TimeInterval = 600
 
     let pages: Pages
     let publicAddress: String
 
-    /// Marks a device as gone. Of one that its owner has already switched on anew nothing is said.
+    /// Marks a device as gone and e-mails its owner, unless the owner has already subscribed again.
     ///
-    /// - Returns: false when the browser has brought a new address meanwhile, so that the device is not gone.
+    /// - Returns: false if the browser has renewed its address meanwhile, so that the device is not gone.
     func note(_ device: PushDevice, at now: Date, in tx: borrowing Transaction) throws -> Bool {
         let stored = try tx.first(
             "select address, gone_at is not null from push_device where id = \(device.id) for no key update", as: String.self, Bool.self)

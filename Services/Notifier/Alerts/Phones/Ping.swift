@@ -2,29 +2,29 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A few words on their way to a telephone: to one browser by web push, or through the operator's gateway.
+/// A short queued notification: a web push to one browser, or a text through the operator's gateway.
 struct Ping: Sendable, Equatable {
-    /// The same however often it is tried: telephones and gateways know a repeat by it.
+    /// The ID, the same in every attempt, by which browsers and gateways recognise a repeat.
     var id: UUID
     let personID: UUID
     let channel: AlertChannel
-    /// The browser that is told by push.
+    /// The push subscription to send to; nil for the gateway.
     var deviceID: UUID?
     let kind: AlertKind
-    /// The message or announcement of which it tells.
+    /// The ID of the message or announcement that the ping is about, if any.
     var about: UUID?
     let title: String
     let text: String
-    /// What opens when it is pressed.
+    /// The path of the page that opens when the notification is tapped.
     let path: String
     let expiresAt: Date
     /// The end of the reader's quiet hours.
     var notBefore: Date?
-    /// How often it was begun, this time included.
+    /// The number of delivery attempts, including the current one.
     var attempts = 0
     /// The school that it concerns. A number from an application gets only that school's pings.
     var schoolID: UUID?
-    /// Who takes it: `gateway`, or the domain of a push service. The queue fills it in.
+    /// The receiving service: `gateway`, or the domain of a push service. The queue fills it in.
     var service = ""
 }
 
@@ -33,20 +33,20 @@ enum PingOutcome: Sendable, Equatable {
     case sent
     /// The browser's subscription was cancelled or has expired.
     case gone
-    /// It will never be taken.
+    /// The service refused the ping permanently.
     case refused(String)
-    /// Not now; after so many seconds at least, where the other side has said how many.
+    /// A temporary failure; `after` is the minimum delay in seconds, if the service gave one.
     case later(String, after: TimeInterval? = nil)
 }
 
-/// Pings wait here until they are taken or nobody needs them any more.
+/// The queue of pings, which all instances share, until each is delivered or expires.
 ///
-/// Copies of the service share it: a claim keeps the others from a ping for its term, and a copy that dies leaves it to the next one,
-/// under the same identifier. When a ping has ended, its words are forgotten.
+/// A claim reserves a ping for ``term``; if its instance dies, another sends it under the same ID. The text of a
+/// finished ping is erased.
 enum PingQueue {
-    /// Longer than any attempt takes.
+    /// How long a claim on a ping lasts; longer than any attempt takes.
     static let term: TimeInterval = 60
-    /// So many requests one copy has open to one service. One that stalls holds these and no others.
+    /// The maximum of concurrent requests from one instance to one service, so that a stalled one blocks no other.
     static let perService = 50
 
     static func add(_ pings: [Ping], at now: Date, in tx: borrowing Transaction) throws {
@@ -68,11 +68,12 @@ enum PingQueue {
         if pings.contains(where: { ($0.notBefore ?? now) <= now }) { tx.afterCommit(SendPings.asked) }
     }
 
-    /// Takes as many pings of each service as it has room for, the urgent ones first; other copies pass them by.
+    /// Claims as many due pings for each service as it has room for, urgent ones first; other instances skip them.
     ///
-    /// It steps through the index from service to service, so neither a backlog nor what waits for the morning is read.
+    /// It steps through the index from service to service, so it reads neither a backlog nor pings that wait for the
+    /// morning.
     ///
-    /// - Parameter open: how many requests this copy has open, by service.
+    /// - Parameter open: this instance's open requests, by service.
     static func claim(at now: Date, open: [String: Int], in tx: borrowing Transaction) throws -> [Ping] {
         let busy = Array(open)
         return try tx.records(
@@ -132,7 +133,7 @@ enum PingQueue {
         }
     }
 
-    /// 2, 4, 8 … seconds, and at most ten minutes.
+    /// Returns the delay before the next attempt: 2, 4, 8 … seconds, and at most ten minutes.
     static func pause(after attempts: Int) -> TimeInterval { min(600, Double(1 << min(max(attempts, 1), 10))) }
 
     /// Deletes the unsent pings to these people about these messages and announcements.
@@ -140,7 +141,7 @@ enum PingQueue {
         try tx.execute("delete from ping where about = any(\(said)) and person_id = any(\(people)) and state = 'waiting'")
     }
 
-    /// Gives up what could be told to nobody in time, and forgets what ended a week ago.
+    /// Marks expired pings as late, and deletes those that ended over a week ago.
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What a telephone says of a child: few words, for whoever holds it reads them.
+/// The title and text of a ping, kept brief because anybody who holds the phone can read them.
 struct PingText: Sendable, Equatable {
     let title: String
     let text: String
@@ -25,7 +25,7 @@ struct PingText: Sendable, Equatable {
         text = Self.short(all)
     }
 
-    /// What was written or announced to the reader himself.
+    /// Creates the text of a ping about a message or an announcement, with the sender as its title.
     init(from: String, text: String) { (title, self.text) = (from, Self.short(text)) }
 
     static func line(_ notice: Notice, isWoman: Bool, _ words: Words) -> String {

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Which push services are spoken to: by name, `*.` before it for whatever is below, `:port` behind it where it is not 443.
+/// The allow-list of push service hosts. A `*.` prefix matches subdomains; `:port` is needed unless it is 443.
 struct PushHosts: Sendable, Equatable {
     private let names: [String]
 
@@ -19,8 +19,9 @@ struct PushHosts: Sendable, Equatable {
     }
 }
 
-/// Where a browser's push service takes messages. A browser says it, and anybody can speak as one: so it is believed only where
-/// it is over TLS at a host that the operator's settings name.
+/// A validated web push endpoint.
+///
+/// Anybody can submit one, so it is accepted only with HTTPS and a host that the operator's settings allow.
 struct PushAddress: Sendable, Equatable {
     let text: String
     /// The audience of our VAPID signature.

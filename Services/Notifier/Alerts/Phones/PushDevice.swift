@@ -11,7 +11,7 @@ struct PushDevice: Sendable, Equatable {
         let publicKey: Data
         let secret: Data
 
-        /// Nil for what no browser would give.
+        /// Validates the keys; nil unless they are a P-256 public key and a 16-byte secret.
         init?(publicKey: Data, secret: Data) {
             guard secret.count == 16, (try? P256.KeyAgreement.PublicKey(x963Representation: publicKey)) != nil else { return nil }
             self.publicKey = publicKey
@@ -52,12 +52,12 @@ struct PushDevice: Sendable, Equatable {
         return rows.filter { !ended.contains($0.session) }.map(\.device)
     }
 
-    /// Those at which some people can be told, the newest first.
+    /// Returns these people's working subscriptions, newest first.
     static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [PushDevice] {
         people.isEmpty ? [] : try found("person_id = any(\(people)) and gone_at is null", in: tx)
     }
 
-    /// Somebody's, those that are gone too; the newest first.
+    /// Returns all of a person's subscriptions, including those that are gone, newest first.
     static func all(of person: UUID, in tx: borrowing Transaction) throws -> [PushDevice] { try found("person_id = \(person)", in: tx) }
 
     static func these(_ ids: [UUID], in tx: borrowing Transaction) throws -> [PushDevice] {
@@ -86,10 +86,10 @@ struct PushDevice: Sendable, Equatable {
             """)
     }
 
-    /// Puts this subscription in the place of one that the browser has replaced by itself. Pings that wait go to the new address.
+    /// Replaces a subscription that the browser has renewed by itself. Waiting pings go to the new address.
     ///
-    /// - Parameter previous: the old address; where the browser does not say it, the session's newest subscription is meant.
-    /// - Returns: false when the person has no such subscription: a browser switches on nothing that he has not.
+    /// - Parameter previous: the old address; if nil, the session's newest subscription is replaced.
+    /// - Returns: false if the person has no such subscription: a renewal never creates one.
     func renew(_ previous: String?, session: UUID, in tx: borrowing Transaction) throws -> Bool {
         let found = try tx.first(
             """
@@ -118,12 +118,12 @@ struct PushDevice: Sendable, Equatable {
 }
 
 extension Data {
-    /// In the alphabet of addresses, without padding (RFC 4648, 5).
+    /// The data in URL-safe base64, without padding (RFC 4648, 5).
     var base64URL: String {
         base64EncodedString().replacing("+", with: "-").replacing("/", with: "_").replacing("=", with: "")
     }
 
-    /// Padded or not.
+    /// Decodes URL-safe base64, with or without padding.
     init?(base64URL text: String) {
         var plain = text.replacing("-", with: "+").replacing("_", with: "/").replacing("=", with: "")
         while plain.utf8.count % 4 != 0 { plain += "=" }

@@ -1,13 +1,14 @@
 import Crypto
 import Foundation
 
-/// Makes a message that one browser can read and nobody on the way (RFC 8291): one record of the content coding `aes128gcm` (RFC 8188).
+/// Encrypts a web push message for one browser (RFC 8291), as one `aes128gcm` record (RFC 8188).
 enum PushEncryption {
-    /// Push services carry 4096 bytes, of which 86 stand before the content and 17 behind it.
+    /// The maximum content length: push services carry 4096 bytes, less 86 before the content and 17 after it.
     static let maximumLength = 4096 - 86 - 17
 
-    /// - Parameters:
-    ///   - own: made for this message alone, as the salt is; given by tests only.
+    /// Returns the encrypted message.
+    ///
+    /// - Parameter own: the sender's single-use key; like `salt`, it is passed only by tests.
     static func message(
         _ content: Data, for keys: PushDevice.Keys, own: P256.KeyAgreement.PrivateKey = .init(), salt: Data = randomSalt()
     ) throws -> Data {

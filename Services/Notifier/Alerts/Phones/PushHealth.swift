@@ -2,14 +2,14 @@ import Foundation
 import Postgres
 import Service
 
-/// What an operator must know of web push; the pages go on whatever it says.
+/// The non-vital readiness checks of web push.
 enum PushHealth {
-    /// So many failures may happen with any service.
+    /// The number of failures from which a push service is reported; fewer happen with any service.
     private static let usual = 3
-    /// Of the pings that have ended within a day, so many of the newest are looked at.
+    /// How many of the last day's finished pings the check examines, newest first.
     private static let newest = 1000
 
-    /// Fails while a push service takes nothing.
+    /// Returns the check that fails while a push service keeps rejecting pings.
     static func check(_ parts: Parts) -> ReadinessCheck {
         let isOn = PushService(parts.configuration) != nil
         return ReadinessCheck("push", isVital: false) {

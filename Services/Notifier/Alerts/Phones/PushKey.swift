@@ -2,20 +2,22 @@ import Crypto
 import Foundation
 import Postgres
 
-/// By what push services know who speaks to a browser (RFC 8292): browsers take messages under the key alone with which they were asked.
+/// The VAPID key that identifies this server to push services (RFC 8292).
+///
+/// A subscription accepts only messages signed with the key that it was created with.
 struct PushKey: Sendable {
     private let key: P256.Signing.PrivateKey
 
-    /// As browsers and push services read it.
+    /// The public key as an uncompressed point in base64url, as browsers and push services expect it.
     var publicKey: String { key.publicKey.x963Representation.base64URL }
 
-    /// That of this installation; nil where nothing was ever sent.
+    /// Returns this installation's stored key; nil if none has been created yet.
     static func known(in tx: borrowing Transaction) throws -> PushKey? {
         guard let bytes = try tx.first("select private_key from push_key", as: Data.self) else { return nil }
         return PushKey(key: try P256.Signing.PrivateKey(rawRepresentation: bytes))
     }
 
-    /// Copies of the service that start together agree on one.
+    /// Returns the installation's key, creating it if needed; instances that start together get the same one.
     static func own(in tx: borrowing Transaction) throws -> PushKey {
         if let known = try known(in: tx) { return known }
         let made = P256.Signing.PrivateKey()
@@ -29,11 +31,11 @@ struct PushKey: Sendable {
         let sub: String
     }
 
-    /// The value of `Authorization` for one push service.
+    /// Returns the value of `Authorization` for one push service.
     ///
     /// - Parameters:
-    ///   - origin: of the push service: `https://push.example`.
-    ///   - contact: where its operators find ours.
+    ///   - origin: the push service's origin, such as `https://push.example`.
+    ///   - contact: the address at which the service's operators can reach ours.
     func authorization(for origin: String, contact: String, at now: Date) throws -> String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

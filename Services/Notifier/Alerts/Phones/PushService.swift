@@ -8,7 +8,7 @@ import Service
 /// Hands messages to the push services of browsers (RFC 8030).
 struct PushService: Sendable {
     let hosts: PushHosts
-    /// Where operators of a push service find ours.
+    /// The VAPID contact: the address at which a push service's operators can reach ours.
     let contact: String
     private let client: HTTPClient
     private let signatures = PushSignatures()
@@ -23,7 +23,7 @@ struct PushService: Sendable {
         Setting("push.authority", "file with a certificate authority of push services, beside the system's", default: ""),
     ]
 
-    /// Nil when no push service may be spoken to.
+    /// Reads the settings; nil if `push.hosts` is empty, which turns web push off.
     init?(_ configuration: ConfigReader) {
         hosts = PushHosts(configuration.string(forKey: "push.hosts", default: ""))
         guard !hosts.isEmpty else { return nil }
@@ -36,9 +36,9 @@ struct PushService: Sendable {
 
     /// The addresses of a notification's pictures.
     struct Pictures: Sendable {
-        /// Stands beside the words.
+        /// The icon shown beside the notification's text.
         let icon: String
-        /// Stands in Android's status bar, which draws its outline alone: an opaque picture becomes a white square.
+        /// The icon in Android's status bar, which draws only its outline: an opaque picture becomes a white square.
         let badge: String
     }
 
@@ -52,7 +52,10 @@ struct PushService: Sendable {
         let badge: String
     }
 
-    /// It names no `Topic`: Google keeps only four topics for a telephone that is offline. A browser knows a repeat by its identifier.
+    /// Sends a ping to a browser and returns the outcome.
+    ///
+    /// It sets no `Topic`, since Google keeps only four topics for an offline phone. The browser recognises a repeat by
+    /// the ping's ID.
     func send(_ ping: Ping, to device: PushDevice, _ key: PushKey, _ pictures: Pictures, at now: Date) async -> PingOutcome {
         guard let address = PushAddress(device.address, among: hosts) else { return .refused("its push service is not among push.hosts") }
         do {
@@ -77,7 +80,7 @@ struct PushService: Sendable {
         }
     }
 
-    /// Also what redirects is refused: nobody is followed.
+    /// Maps a push service's response to an outcome. A redirect is not followed and counts as a refusal.
     private static func outcome(_ answer: HTTPClient.Answer, _ now: Date) -> PingOutcome {
         let said = "answered \(answer.status.code) \(String(decoding: answer.body.prefix(200), as: UTF8.self))"
         switch answer.status.code {

@@ -2,7 +2,7 @@ import Foundation
 
 /// Reads `Retry-After` (RFC 9110, 10.2.3), which is a number of seconds or a date.
 enum RetryAfter {
-    /// No ping lives longer.
+    /// The cap on the delay, which is the longest lifetime of a ping.
     static let longest: TimeInterval = 48 * 3600
 
     /// Nil when the field is absent or cannot be read.

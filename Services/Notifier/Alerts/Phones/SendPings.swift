@@ -6,13 +6,13 @@ import Service
 import Synchronization
 import Web
 
-/// Tells telephones what has happened, within moments: a mother reads that her child has come while he takes off his coat (BY-13).
+/// The scheduled job that sends alerts by web push and SMS gateway within moments (BY-13).
 ///
-/// A round makes pings of what is due and sets off with them. It waits for no answer, and each service has its own bound of open
-/// requests, so one that is slow today holds up nobody who is told through another.
+/// Each run turns due alerts into pings and starts sending them without awaiting the responses. Each service has its
+/// own limit of open requests, so a slow one delays no other.
 struct SendPings: RepeatedWork {
     static let name = "telephones"
-    /// Fired when something is due in this process; the other copies look every two seconds.
+    /// Fired when a ping or alert becomes due in this process; other instances poll every two seconds.
     static let asked = CommitSignal()
 
     let database: Database
@@ -36,7 +36,7 @@ struct SendPings: RepeatedWork {
         logger = parts.logger
     }
 
-    /// Where one goes, with what it needs there.
+    /// A claimed ping with the device, or the phone number and language, needed to send it.
     private struct Errand: Sendable {
         let ping: Ping
         var device: PushDevice?
@@ -46,7 +46,7 @@ struct SendPings: RepeatedWork {
 
     func round() async throws -> Int { try await tell(at: Date()) }
 
-    /// - Returns: how many pings have set off.
+    /// Composes the due pings, starts sending them, and returns how many were started.
     func tell(at now: Date) async throws -> Int {
         try await Round.run(in: database) { round in
             let due: SQL = "select person_id from alert where state = 'waiting' and channel <> 'email' and due_at <= \(now)"
@@ -77,7 +77,7 @@ struct SendPings: RepeatedWork {
         if Task.isCancelled { await finish() }
     }
 
-    /// Returns when nothing is under way.
+    /// Waits until all sends in flight have finished.
     func finish() async { await underWay.finish() }
 
     private func errands(at now: Date, open: [String: Int], in tx: borrowing Transaction) throws -> [Errand] {

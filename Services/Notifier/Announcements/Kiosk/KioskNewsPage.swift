@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the school announces to pupils and whom one calls about what, at the terminal in the hall (NT-08); nobody's name (ID-33).
+/// The kiosk page with a school's announcements to pupils and its contact phones (NT-08); it names nobody (ID-33).
 struct KioskNewsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String

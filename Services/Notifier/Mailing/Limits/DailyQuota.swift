@@ -1,10 +1,10 @@
 import Foundation
 import Postgres
 
-/// How many letters the relay gets in any 24 hours, from all copies together. A part of it is kept for letters about access.
+/// The limit of e-mails that all instances send in any 24 hours, with a share reserved for sign-in e-mails.
 struct DailyQuota: Sendable, Equatable {
     let letters: Int
-    /// What no other kind may use.
+    /// The part of the quota that only sign-in e-mails may use.
     let forAccess: Int
 
     /// - Parameter share: in percent; it is rounded up, and leaves the other kinds one letter at least.
@@ -13,13 +13,13 @@ struct DailyQuota: Sendable, Equatable {
         forAccess = min(self.letters - 1, (self.letters * min(max(0, share), 100) + 99) / 100)
     }
 
-    /// The places taken in the last 24 hours.
+    /// The quota used in the last 24 hours, by sign-in e-mails and by all others.
     struct Use: Sendable, Equatable {
         var access = 0
         var others = 0
     }
 
-    /// A letter that the relay did not take gives its place back.
+    /// Returns the quota used in the last 24 hours; e-mails that the relay did not accept do not count.
     static func use(at now: Date, without ids: [UUID] = [], in tx: borrowing Transaction) throws -> Use {
         let counts = try tx.first(
             """
@@ -34,7 +34,7 @@ struct DailyQuota: Sendable, Equatable {
         kind == .access ? use.access + use.others < letters : max(use.access, forAccess) + use.others < letters
     }
 
-    /// Gives places to as many of these claimed letters as there is room for, in their order.
+    /// Returns the claimed e-mails that fit into the quota, in their order, and counts them against it.
     func admit(_ claimed: [QueuedLetter], at now: Date, in tx: borrowing Transaction) throws -> [QueuedLetter] {
         // One copy counts at a time.
         try tx.execute("select from mail_relay for update")
@@ -48,7 +48,7 @@ struct DailyQuota: Sendable, Equatable {
         return admitted
     }
 
-    /// How many letters are due and find no room.
+    /// Returns how many due e-mails are waiting because the quota is used up.
     func waiting(at now: Date, after use: Use, in tx: borrowing Transaction) throws -> Int {
         let full = LetterKind.allCases.filter { !hasRoom(for: $0, after: use) }
         guard !full.isEmpty else { return 0 }

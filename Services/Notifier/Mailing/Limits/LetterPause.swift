@@ -1,16 +1,16 @@
 import Foundation
 import Postgres
 
-/// A kind of letters that no copy offers to the relay for a while.
+/// A period in which no instance sends one kind of e-mail.
 ///
-/// Each kind pauses by itself: an announcement that is taken for spam holds up neither the evening letters nor a way into the cabinet.
+/// Each kind pauses separately: an announcement taken for spam delays neither digests nor sign-in e-mails.
 struct LetterPause: Sendable, Equatable {
     let kind: LetterKind
     let until: Date
     /// What the relay said.
     let reason: String
 
-    /// Those that hold now, the one that ends last first.
+    /// Returns the pauses in force, the latest-ending first.
     static func all(at now: Date, in tx: borrowing Transaction) throws -> [LetterPause] {
         try tx.rows(
             "select kind, until, reason from mail_pause where until > \(now) order by until desc", as: String.self, Date.self, String.self
@@ -33,15 +33,15 @@ struct LetterPause: Sendable, Equatable {
         }
     }
 
-    /// The relay has taken letters of these kinds. One that was under way when a pause began does not end it.
+    /// Clears the expired pauses of kinds that the relay has just accepted; a pause still in force stays.
     static func end(_ kinds: [LetterKind], overBy now: Date, in tx: borrowing Transaction) throws {
         guard !kinds.isEmpty else { return }
         try tx.execute("delete from mail_pause where kind = any(\(kinds.map(\.rawValue))) and until <= \(now)")
     }
 
-    /// The operator says that the relay takes letters again: every pause ends, and the letters that waited for him are due.
+    /// Ends every pause on the operator's command, and makes the held e-mails due now.
     ///
-    /// - Returns: how many of those there are.
+    /// - Returns: the number of those e-mails.
     static func endAll(at now: Date, in tx: borrowing Transaction) throws -> Int {
         try tx.execute("delete from mail_pause")
         return try tx.execute(

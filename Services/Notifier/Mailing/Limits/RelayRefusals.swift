@@ -7,16 +7,16 @@ import Postgres
 /// A relay that has blocked its customer refuses every letter, in whatever words. So a refusal is believed only as far as the relay is
 /// seen to take other letters, and one about spam or a limit never ends a letter.
 struct RelayRefusals {
-    /// So many letters refused in a row are the relay's fault, whatever it says of them.
+    /// The number of consecutive refusals from which the relay is blamed, whatever reasons it gives.
     static let run = 5
-    /// A refusal that gives no reason ends a letter when it has come so often, with other letters taken in between.
+    /// How often an e-mail must be refused without a reason, with others accepted in between, before it is given up.
     private static let withoutReason = 3
 
     private var run: Int
     private var recoveries: Int
     private var isRefusing: Bool
 
-    /// The same attempts, in the order in which they ended; a refusal that is not believed yet holds its letter instead.
+    /// Returns the attempts, with each refusal that is not yet trusted changed to `held`; also starts and ends pauses.
     static func judge(_ tried: [TriedLetter], at now: Date, in tx: borrowing Transaction) throws -> [TriedLetter] {
         let taken = Array(Set(tried.filter { $0.outcome == .sent }.map(\.letter.kind)))
         guard tried.contains(where: { $0.outcome.refusal != nil }) else {

@@ -3,9 +3,9 @@ import Mail
 import Postgres
 import Service
 
-/// Tells the operator of letters that the relay took and other servers sent back because of us. It only warns.
+/// The non-vital readiness check that reports bounces caused by our sending rather than by the address.
 enum BounceHealth {
-    /// One strict server is not the operator's business; so many letters in a day are.
+    /// The number of such bounces in a day from which the check fails; one strict server stays below it.
     static let tooMany = 5
 
     /// The letters of the last 24 hours that came back for spam, a limit or the sender's records, with the last answer.

@@ -49,9 +49,9 @@ struct CollectReturned: RepeatedWork {
         }
     }
 
-    /// Acts on one letter of the mailbox; what is not understood is kept.
+    /// Processes one message of the bounce mailbox, and stores it for the operator if it is not understood.
     ///
-    /// - Returns: whether it tells of a letter that was not known to have come back.
+    /// - Returns: whether it reports a bounce that was not known before.
     static func take(_ bytes: Data, at now: Date, in tx: borrowing Transaction) throws -> Bool {
         let received = ReceivedLetter(bytes)
         guard let report = DeliveryReport(received) else {
@@ -83,9 +83,11 @@ struct CollectReturned: RepeatedWork {
     }
 }
 
-/// What one copy of the service does for all of them.
+/// A named lease that lets only one instance do a periodic job.
 enum Turn {
-    /// - Parameter seconds: for so long no other copy does it.
+    /// Takes the lease and returns true, unless it is still held.
+    ///
+    /// - Parameter seconds: how long the lease keeps other instances out.
     static func take(_ name: String, for seconds: TimeInterval, at now: Date, in tx: borrowing Transaction) throws -> Bool {
         try tx.execute(
             """

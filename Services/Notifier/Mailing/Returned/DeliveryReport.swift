@@ -2,20 +2,19 @@ import Foundation
 import Kernel
 import Mail
 
-/// What a mail server says of a letter that it took and could not deliver: in the form of RFC 3464, or in plain text, as Exim and
-/// Mail.ru write it.
+/// A parsed bounce, in the format of RFC 3464 or in the plain text that Exim and Mail.ru write.
 struct DeliveryReport: Sendable, Equatable {
     /// The return token of the letter; nil where the report has lost it.
     let token: UUID?
-    /// It will not arrive any more; false while the server still tries.
+    /// Whether delivery has failed for good; false while the server is still trying.
     let hasFailed: Bool
     let diagnosis: MailDiagnosis
-    /// In the server's words.
+    /// The reason for the failure, as the server wrote it.
     let reason: String
     /// The addresses that it says have failed, in small letters and punycode.
     private let recipients: [String]
 
-    /// Nil for everything else that comes into a mailbox: thanks, questions, «I am on holiday».
+    /// Parses a bounce; nil for any other message, such as a reply or an out-of-office note.
     init?(_ letter: ReceivedLetter) {
         guard let action = letter.report["action"]?.lowercased().prefix(while: \.isLetter) ?? Self.action(ofPlain: letter),
             ["failed", "delayed"].contains(action)
@@ -39,14 +38,16 @@ struct DeliveryReport: Sendable, Equatable {
         reason = signs.canBeKept && !signs.isEmpty ? signs : String(action)
     }
 
-    /// What it says of the address that we wrote to. Where that forwards to another one which is gone, it may itself still be read.
+    /// Returns the diagnosis for the address that we wrote to.
+    ///
+    /// If it only forwards to a missing mailbox, it counts as troubled rather than missing.
     func diagnosis(of address: String) -> MailDiagnosis {
         diagnosis == .noMailbox && !recipients.isEmpty && !recipients.contains(Self.comparable(address)) ? .troubledMailbox : diagnosis
     }
 
     private static func comparable(_ address: String) -> String { MailAddress(address).address.lowercased() }
 
-    /// What the field `Action` would say; nil for a letter that no mail server wrote.
+    /// Infers the `Action` field of a plain-text bounce; nil if the message is no bounce from a mail server.
     private static func action(ofPlain letter: ReceivedLetter) -> Substring? {
         if letter.fields["x-failed-recipients"] != nil { return "failed" }
         guard letter.isOfServer else { return nil }

@@ -8,13 +8,13 @@ struct ReceivedLetter: Sendable {
     private static let maximumDepth = 3
     private static let maximumParts = 10
 
-    /// By their names in small letters.
+    /// The header fields, keyed by lower-case name.
     let fields: [String: String]
     /// What the sender wrote in plain text, without the copy of our letter.
     private(set) var text = ""
     /// The fields of the part that programs read (RFC 3464); empty where there is none.
     private(set) var report: [String: String] = [:]
-    /// Everything, with the encoded parts once more in decoded form.
+    /// The whole message as text, followed by a decoded copy of its encoded parts.
     private(set) var whole: String
 
     init(_ letter: Data) {
@@ -28,10 +28,10 @@ struct ReceivedLetter: Sendable {
         }
     }
 
-    /// «I am on holiday» (RFC 3834). A mail server's own letters say the same of themselves, and are none.
+    /// Whether this is an out-of-office reply (RFC 3834); a mail server's bounce with the same header is not.
     var isAutomaticReply: Bool { fields["auto-submitted"]?.lowercased().hasPrefix("auto-replied") == true && !isOfServer && report.isEmpty }
 
-    /// Whether its sender is one by which mail servers write.
+    /// Whether the sender is a mail server's own address, such as `mailer-daemon` or `postmaster`.
     var isOfServer: Bool { ["mailer-daemon", "mailer daemon", "postmaster"].contains(where: (fields["from"] ?? "").lowercased().contains) }
 
     /// A header field as people read it: its encoded words (RFC 2047) are decoded.
@@ -77,7 +77,7 @@ struct ReceivedLetter: Sendable {
         bytes.split(separator: 10, omittingEmptySubsequences: false).map { $0.last == 13 ? $0.dropLast() : $0 }
     }
 
-    /// Folded lines are one; of a name that stands there twice the first counts.
+    /// Parses header lines, joining folded ones; of a repeated field the first value counts.
     private static func fields(of lines: [String]) -> [String: String] {
         var unfolded: [String] = []
         for line in lines {

@@ -2,28 +2,28 @@ import Foundation
 import Kernel
 import Mail
 
-/// Where letters come back to that cannot be delivered: the operator's address, with the letter's own mark behind a plus (VERP).
+/// The bounce address: the operator's address with each e-mail's token after a plus (VERP).
 ///
-/// So whoever sends a letter back says which it was, whatever he writes into it.
+/// A bounce thus identifies its e-mail whatever its text says.
 struct ReturnAddress: Sendable, Equatable {
     private let local: String
     private let domain: String
 
-    /// Nil for what is no address.
+    /// Parses the operator's bounce address; nil if it is malformed.
     init?(_ written: String) {
         let parts = MailAddress(written: written).address.split(separator: "@", omittingEmptySubsequences: false)
         guard parts.count == 2, parts.allSatisfy({ !$0.isEmpty && !$0.contains(where: \.isWhitespace) }) else { return nil }
         (local, domain) = (String(parts[0]), String(parts[1]))
     }
 
-    /// The header field that has the mark too: a bounce that quotes it is known even where the relay allows no address of returns.
+    /// The header that repeats the token, so that a bounce quoting it is matched even if the relay forbids VERP.
     static let field = "X-Zvonok-Mark"
 
     static func mark(_ token: UUID) -> String { token.text.replacing("-", with: "") }
 
     func address(for token: UUID) -> String { "\(local)+\(Self.mark(token))@\(domain)" }
 
-    /// The first mark in a letter, in such an address or in the quoted field.
+    /// Returns the first token in a bounce's text, from a VERP address or the quoted header.
     static func token(in text: String) -> UUID? {
         guard let found = text.firstMatch(of: #/\+([0-9a-fA-F]{32})@|X-Zvonok-Mark: ([0-9a-f]{32})/#), let mark = found.1 ?? found.2 else {
             return nil

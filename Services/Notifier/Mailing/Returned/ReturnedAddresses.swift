@@ -4,19 +4,17 @@ import Mail
 import Postgres
 import Web
 
-/// Addresses at which letters do not arrive. Whoever goes on writing to them is soon taken for a sender of spam, and then nobody gets
-/// anything: so after a clear answer, or letters that came back on three days, nothing goes there any more.
+/// Stops e-mail to addresses that bounce, since writing on to them gets the sender marked as a spammer.
 ///
-/// Letters about access do: somebody waits for them, and may have mended his mailbox just now. Another address begins anew.
-///
-/// Only what a server says of the mailbox counts, and nothing counts while most of its domain bounces: then the fault is the school's
-/// or the provider's, whatever the words.
+/// An address is stopped after a clear «no such mailbox», or after bounces on three days. Sign-in e-mails still go, as
+/// the user may just have repaired the mailbox, and a new address starts afresh. Only bounces that blame the mailbox
+/// count, and none count while most of the domain bounces: the fault is then the school's or the provider's.
 enum ReturnedAddresses {
     /// An address is stopped once letters have come back on this many days.
     private static let maximumDays = 3
     /// The count starts anew after this many days without a returned letter.
     private static let memory = 14
-    /// A domain is judged by so many of its latest letters.
+    /// How many of the latest e-mails to a domain are examined to judge it.
     private static let sample = 100
     /// Fewer failing addresses than this say nothing of their domain.
     private static let fewest = 3
@@ -89,9 +87,9 @@ enum ReturnedAddresses {
         }
     }
 
-    /// The stopped addresses of these people.
+    /// Returns the stopped addresses of these people.
     ///
-    /// - Parameter schools: whose office asks; it learns nothing of applications to others.
+    /// - Parameter schools: the asking office's schools; addresses from applications to others are omitted.
     static func stopped(_ people: [UUID], at schools: [UUID]? = nil, in tx: borrowing Transaction) throws -> [UUID: Stopped] {
         let rows = try tx.rows(stoppedRows(of: people, at: schools), as: UUID.self, String.self, String.self, Date.self)
         return Dictionary(
@@ -112,7 +110,7 @@ enum ReturnedAddresses {
         """
     }
 
-    /// Somebody says that his mailbox takes letters again.
+    /// Lifts the stop on a person's addresses at their own request.
     static func forget(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from returned_address where person_id = \(person)")
     }
@@ -123,10 +121,10 @@ enum ReturnedAddresses {
         try tx.execute("delete from returned_address r where r.person_id = \(person) and not \(isOfOthers)")
     }
 
-    /// The same for many people at once.
+    /// Lifts the stop on many people's addresses for a school's office.
     ///
-    /// - Parameter domain: only its addresses, in either spelling; nil for all.
-    /// - Returns: how many addresses get letters again.
+    /// - Parameter domain: only addresses of this domain, in Unicode or punycode; nil for all.
+    /// - Returns: how many addresses get e-mail again.
     static func reopen(_ people: [UUID], at schools: [UUID], domain: String?, in tx: borrowing Transaction) throws -> Int {
         let isOfOthers = ContactAddress.isOfOthers("r.address", of: "r.person_id", than: schools)
         let wanted = domain.map { MailAddress("@\($0)").domain.lowercased() }

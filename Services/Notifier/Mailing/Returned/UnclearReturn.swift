@@ -16,7 +16,7 @@ struct UnclearReturn: Sendable, Equatable {
     let excerpt: String
 
     private static let keptDays = 35.0
-    /// Anybody can write to the mailbox.
+    /// The maximum number of stored messages; a limit is needed because anybody can write to the mailbox.
     private static let maximumRows = 1000
 
     /// - Parameter person: whom our letter was for, where that is known.
@@ -31,7 +31,9 @@ struct UnclearReturn: Sendable, Equatable {
             """)
     }
 
-    /// Who wrote and what, without the copy of our letter. A reply may quote a way into the cabinet, so links end at their host.
+    /// Returns the message's sender, subject and text, without the quoted e-mail.
+    ///
+    /// Links are cut to their host, since a reply may quote a sign-in link.
     static func excerpt(of letter: ReceivedLetter) -> String {
         let head = ["from", "subject", "x-failed-recipients"].compactMap { name in
             letter.readable(name).map { "\(name): \($0.prefix(300))" }
@@ -54,7 +56,7 @@ struct UnclearReturn: Sendable, Equatable {
         .map { receivedAt, why, excerpt in UnclearReturn(receivedAt: receivedAt, why: why, excerpt: excerpt) }
     }
 
-    /// Those that are tied to nobody may name anybody, so all of them go when somebody is forgotten.
+    /// Deletes all stored messages that are linked to no person, since any of them may name an erased person.
     static func forgetUntied(in tx: borrowing Transaction) throws { try tx.execute("delete from unclear_return where person_id is null") }
 
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {

@@ -9,7 +9,7 @@ struct Appeal: Sendable, Equatable {
     enum Addressee: String, Sendable, CaseIterable {
         case school, paymentAgent
 
-        /// Who answers for it.
+        /// The roles that answer appeals to this addressee.
         var roles: Set<Role> {
             switch self {
             case .school: [.director, .deputyHead, .secretary]
@@ -24,7 +24,7 @@ struct Appeal: Sendable, Equatable {
         /// Somebody works at it.
         case taken
         case answered
-        /// By whoever asked: he needs nothing more.
+        /// The author has closed the appeal and needs nothing more.
         case closed
 
         var isOpen: Bool { self == .asked || self == .taken }
@@ -38,7 +38,7 @@ struct Appeal: Sendable, Equatable {
         let saidAt: Date
     }
 
-    /// In so many days it is to be answered.
+    /// The number of days within which an appeal must be answered.
     static let term = 30
 
     let id: UUID
@@ -69,12 +69,12 @@ struct Appeal: Sendable, Equatable {
 
     static func one(_ id: UUID, in tx: borrowing Transaction) throws -> Appeal? { try found("id = \(id)", in: tx).first }
 
-    /// What somebody has asked, newest first.
+    /// Returns the appeals that a person has filed, newest first.
     static func of(_ person: UUID, in tx: borrowing Transaction) throws -> [Appeal] {
         try found("written_by = \(person) order by asked_at desc, id limit 200", in: tx)
     }
 
-    /// Everything that waits for somebody with these roles, by the day until which it is due.
+    /// Returns the open appeals that these roles must answer, sorted by due day.
     static func toAnswer(by roles: [RoleHeld], in tx: borrowing Transaction) throws -> [Appeal] {
         try addressed(to: roles, "state in ('asked', 'taken') order by due_on, asked_at, id", in: tx)
     }
@@ -116,7 +116,7 @@ struct Appeal: Sendable, Equatable {
         }
     }
 
-    /// How many wait for somebody: questions that he answers, and answers that he has not seen.
+    /// Returns the number of appeals that a person must answer, plus their own with an unseen answer.
     static func waiting(for person: UUID, in tx: borrowing Transaction) throws -> Int {
         let open = try toAnswer(by: Directory.roles(of: person, in: tx), in: tx)
         return try open.count + UnreadPost(of: person, in: tx).answers.count

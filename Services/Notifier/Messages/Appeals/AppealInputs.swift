@@ -3,18 +3,18 @@ import Web
 
 /// The fields of the forms of appeals.
 enum AppealInputs {
-    /// What is said in an appeal, by either side.
+    /// The inputs of one entry in an appeal, by either side.
     struct Words: Inputs {
         let text = Input.text("text", .tr("Text"), maximumLength: MessageInputs.maximumTextLength)
             .ifEmpty(.tr("Write what you have to say."))
         let files = Input.attachments
     }
 
-    /// What a new appeal has besides its first words.
+    /// The inputs of a new appeal, besides its first entry.
     struct Question: Inputs {
-        /// The first of the writer's, where none is named.
+        /// The school; if omitted, the author's first.
         let school = Input.identifier("school", .tr("School")).optional
-        /// Also a parameter of the page.
+        /// Whom the appeal is to; also a query parameter that preselects the choice.
         let addressee = Input.choice("addressee", .tr("To whom"), of: Appeal.Addressee.allCases) { addressee in
             Phrase { $0.name(of: addressee) }
         }

@@ -24,7 +24,7 @@ struct AppealPage: Page {
     let text: Field
     let files: Field
     let isAnswering: Bool
-    /// «Taken»: only for who answers, while nobody has.
+    /// Whether to show the «Taken» button: only to staff who answer, while nobody has taken the appeal up.
     let mayTake: Bool
     let mayClose: Bool
     let done: String?
@@ -54,7 +54,7 @@ extension AppealPage {
             done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil)
     }
 
-    /// An appeal with what it is to its reader; *not found* for everybody else.
+    /// An appeal and whether the user wrote it; throws `Problem.notFound` unless the user wrote or may answer it.
     struct Found: Sendable {
         let appeal: Appeal
         let isOwn: Bool

@@ -30,7 +30,7 @@ struct AppealRoutes: Sendable {
         book.get("/notifier/appeals/{appeal}/{entry}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 
-    /// Whoever opens an appeal has seen what was said in it, and needs no copy by mail.
+    /// Returns an appeal's page, marks its entries as seen and withdraws the user's unsent copies of them.
     private func open(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> AppealPage {
         let id = try visit.uuid("appeal")
         let form = try await FormRenderer(for: visit, errors: errors)
@@ -111,7 +111,7 @@ struct AppealRoutes: Sendable {
         return .seeOther(Routes.address("/notifier/appeals/{appeal}", id, query: ["done": 1]))
     }
 
-    /// Who answers takes it up; who asked closes it.
+    /// Changes an appeal's state: staff mark it as taken up, and its author closes it.
     private func change(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("appeal")
         let state = try await visit.formReader().read(AppealInputs.state)

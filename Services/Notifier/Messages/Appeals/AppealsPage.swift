@@ -53,7 +53,7 @@ extension AppealsPage {
     }
 }
 
-/// Where somebody may ask.
+/// Finds the schools to which a user may send an appeal.
 enum AppealPlaces {
     /// The schools of a guardian's children.
     static func schools(of visit: Visit, in tx: borrowing Transaction) throws -> [SchoolRecord] {
@@ -71,7 +71,7 @@ extension Visit {
         }
     }
 
-    /// Where it stands, and until when it is due while somebody waits.
+    /// Returns the tag with an appeal's state, and its due day while it is open.
     func tag(of appeal: Appeal) -> Tag {
         switch appeal.state {
         case .asked where appeal.dueDay < today, .taken where appeal.dueDay < today:

@@ -15,9 +15,9 @@ struct EventPage: Page {
     let place: String
     let people: String
     let text: String?
-    /// Nil for what is over or will not take place.
+    /// The URL of the iCalendar file; nil for a past or cancelled event.
     let calendar: String?
-    /// For whoever may publish there.
+    /// The URL of the edit form; only for users who may publish for the event's school.
     let change: String?
     let cancellation: Confirmation?
     let cancelled: String?
@@ -48,7 +48,7 @@ extension EventPage {
     /// An event with the school that holds it.
     struct Found: Sendable {
         let event: SchoolEvent
-        /// Nil for one that is closed.
+        /// The event's school; nil if it is closed.
         let school: SchoolRecord?
         let isOwn: Bool
 

@@ -20,7 +20,7 @@ struct EventsPage: Page {
     let title: String
     let section = "announcements"
     let tabs: LinkRow
-    /// Whose events; nil where only one holds any.
+    /// The filter by organisation; nil if only one has events.
     let from: Field?
     let coming: [Row]
     let past: [Row]
@@ -30,7 +30,7 @@ struct EventsPage: Page {
 }
 
 extension EventsPage {
-    /// Whose events; everybody's where none is named.
+    /// The organisation to filter by; all if omitted.
     static let school = Input.identifier("from", .tr("Who holds it"))
 
     init(for visit: Visit, _ database: Database) async throws {

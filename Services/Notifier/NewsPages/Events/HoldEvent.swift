@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// An event is announced, changed and called off.
+/// The handlers that create, edit and cancel events.
 struct HoldEvent: Sendable {
     struct Fields: Inputs {
         let headline = Input.headline(.tr("What it is"))
@@ -20,7 +20,7 @@ struct HoldEvent: Sendable {
     }
 
     static let inputs = Fields()
-    /// Of a new event; the first of the writer's, where none is named.
+    /// The school that holds a new event; if omitted, the author's first.
     static let school = Input.identifier("school", .tr("Who holds it")).optional
     private static let dayError = Phrase.tr("Choose a day from today on, within a year.")
     /// How far ahead one plans, in days.

@@ -11,7 +11,7 @@ struct WriteEventPage: Page {
     let section = "announcements"
     /// Where the form goes.
     let address: String
-    /// Nil for whoever speaks for one school only, and for an event that has its school.
+    /// The school selector; nil when editing, or if the user publishes for only one school.
     let school: Field?
     let fields: [Field]
     let isNew: Bool
