@@ -6,13 +6,13 @@ public enum MealBudget: String, DescribedEnum {
     case federal, regional, municipal
 }
 
-/// Who has a category, and what it gives (SM-3, SM-9).
+/// How a pupil qualifies for a meal category, and what the category gives (SM-3, SM-9).
 public enum MealCategoryKind: String, DescribedEnum {
     /// Every pupil of its grades.
     case grade
-    /// Whoever has brought a document.
+    /// Pupils who have submitted a supporting document.
     case document
-    /// Whoever has brought a document and is taught at home: it pays for no meal, and the family is compensated.
+    /// Home-taught pupils with a supporting document: no meal is paid for, and the family is compensated.
     case home
 }
 
@@ -43,12 +43,12 @@ public struct MealCategoryChanged: VersionedEvent {
     public let title: String
     public let kind: MealCategoryKind
     public let gradeFrom: Int
-    /// Included.
+    /// The highest grade, inclusive.
     public let gradeTo: Int
     /// breakfast, secondBreakfast, lunch, snack, dinner, secondDinner.
     public let meals: [String]
     public let budget: MealBudget
-    /// Oldest first; the category holds from the first.
+    /// The daily rates, oldest first; the category is valid from the day of the first.
     public let rates: [MealRate]
     /// The last day; none while no end is set.
     public let validUntil: Day?
@@ -100,7 +100,7 @@ public struct MealEntitlementChanged: VersionedEvent {
     public let validUntil: Day?
     /// True when it holds on no day at all.
     public let ended: Bool
-    /// For the school's log; none when the state is only published again.
+    /// Who made this change, for the school's log; nil when the state is only published again.
     public let edit: EntitlementEdit?
 
     public init(
@@ -131,10 +131,10 @@ public struct MealEntitlementChanged: VersionedEvent {
 /// Who made a version of a child's document, and when.
 public struct EntitlementEdit: Codable, Sendable, Equatable {
     public let editID: UUID
-    /// None for the installation itself.
+    /// The person who made the edit; nil when the system itself did.
     public let by: UUID?
     public let at: Date
-    /// Whether he deleted it or ended it before its term.
+    /// Whether the edit deleted the document or ended it before its term.
     public let takesAway: Bool
 
     public init(editID: UUID, by: UUID?, at: Date, takesAway: Bool) {
@@ -152,7 +152,7 @@ public struct MealEntitlementEnding: Event {
     public let entitlementID: UUID
     public let personID: UUID
     public let schoolID: UUID
-    /// Of the category.
+    /// The category's title.
     public let title: String
     public let lastDay: Day
     public let at: Date
@@ -190,7 +190,7 @@ public struct MealCover: Codable, Sendable, Equatable {
 public struct CoveredPortion: Codable, Sendable, Equatable {
     public let meal: String
     public let price: Money
-    /// The one that can pay most pays; of equals the first.
+    /// The categories that may pay; the one that can pay most does, and of equals the first.
     public let covers: [MealCover]
 
     public init(meal: String, price: Money, covers: [MealCover]) {
@@ -200,11 +200,13 @@ public struct CoveredPortion: Codable, Sendable, Equatable {
     }
 }
 
-/// What of a charge the budget may pay (SM-3, SM-5). Ledger decides how much: it knows what each rate has paid that day.
+/// The portions of a charge that the budget may pay for (SM-3, SM-5).
+///
+/// Ledger decides how much: it knows what each rate has paid that day.
 public struct MealBenefit: Codable, Sendable, Equatable {
     /// The school that served the meal.
     public let schoolID: UUID
-    /// The child's on the meal's day.
+    /// The child's grade on the meal's day.
     public let grade: Int
     public let portions: [CoveredPortion]
 
@@ -238,7 +240,7 @@ public struct BudgetPart: Codable, Sendable, Equatable {
 }
 
 extension [BudgetPart] {
-    /// What the parts come to.
+    /// The sum of the parts.
     public var amount: Money { reduce(.zero) { $0 + $1.amount } }
 }
 
@@ -246,7 +248,7 @@ extension [BudgetPart] {
 public struct SoldPortions: Codable, Sendable, Equatable {
     public let meal: String
     public let ration: String
-    /// Of one.
+    /// The price of one portion.
     public let price: Money
     public let quantity: Int
 

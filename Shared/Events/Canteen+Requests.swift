@@ -27,9 +27,9 @@ public struct SaleUndone: Event {
     public let reason: String
     public let tillName: String
     public let at: Date
-    /// Of the sale.
+    /// The day of the sale.
     public let day: Day
-    /// What of the amount categories had paid.
+    /// The part of the amount that meal categories had paid.
     public let fromBudget: Money?
 
     public init(
@@ -73,12 +73,14 @@ public struct MealsCancelled: VersionedEvent {
     public let version: Int64
     public let personID: UUID
     public let schoolID: UUID
-    /// When the parent said so, and which day that was at the school.
+    /// When the parent sent the note; `day` is that date at the school.
     public let at: Date
     public let day: Day
-    /// Nobody cooks them, and nobody pays. A meal stays here when the note was taken back after ordering for its day had closed.
+    /// The meals cancelled in time, which are neither cooked nor paid for.
+    ///
+    /// A meal stays here when the note was withdrawn after ordering for its day had closed.
     public let saved: [CancelledMeal]
-    /// The kitchen cooked already.
+    /// The meals cancelled too late: the kitchen had already cooked them.
     public let late: [CancelledMeal]
     /// True when the note changes no meal any more.
     public let ended: Bool

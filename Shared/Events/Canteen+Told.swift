@@ -1,19 +1,19 @@
 public import Foundation
 public import Kernel
 
-/// The canteen has answered what a family said was wrong with a purchase.
+/// The canteen has answered a family's complaint about a purchase.
 public struct ComplaintAnswered: Event {
     public static let name = "canteen.complaint.answered.v1"
 
     public let complaintID: UUID
     public let saleID: UUID
     public let personID: UUID
-    /// Where it was sold.
+    /// The school where the purchase was made.
     public let schoolID: UUID
     public let items: [SoldItem]
     public let answer: String
     public let at: Date
-    /// Of the answer.
+    /// The day of the answer.
     public let day: Day
 
     public init(
@@ -51,9 +51,9 @@ public struct MenuDue: VersionedEvent {
     public let version: Int64
     /// The day that has no menu.
     public let day: Day
-    /// Until when it has to be there.
+    /// The deadline for the menu.
     public let until: Date
-    /// True when it is there, or nobody eats on that day.
+    /// True when the menu exists, or nobody eats on that day.
     public let ended: Bool
 
     public init(schoolID: UUID, version: Int64, day: Day, until: Date, ended: Bool = false) {

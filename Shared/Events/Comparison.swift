@@ -7,7 +7,7 @@ public struct ChargesQueried: Event {
 
     public let queryID: UUID
     public let from: Date
-    /// Not included.
+    /// The end of the period, exclusive.
     public let until: Date
     /// The charges that Canteen knows of in this period.
     public let chargeIDs: [UUID]
@@ -26,7 +26,7 @@ public struct ChargesQueried: Event {
     }
 }
 
-/// How a charge stands in the books.
+/// The state of a charge in the ledger.
 public enum ReportedChargeState: String, DescribedEnum {
     case posted
     case declined
@@ -42,7 +42,7 @@ public struct ReportedCharge: Codable, Sendable, Equatable {
     /// None for a child without an account.
     public let schoolID: UUID?
     public let state: ReportedChargeState
-    /// What was asked for; zero for a charge that was closed before it came.
+    /// The requested amount; zero for a charge that was closed before its request arrived.
     public let amount: Money
     public let what: String
     public let day: Day
@@ -69,7 +69,7 @@ public struct ChargesReported: Event {
     public static let name = "ledger.charges.reported.v1"
 
     public let queryID: UUID
-    /// From here on the period is covered: later than was asked when there are too many charges for one message.
+    /// The start of the period covered; later than was asked when there are too many charges for one message.
     public let from: Date
     public let charges: [ReportedCharge]
 
@@ -92,7 +92,7 @@ public struct ChargesReported: Event {
     }
 }
 
-/// Ledger's database went back in time: what Ledger said in this period may no longer be in its books.
+/// Ledger's database went back to an earlier state: what it published in this period may be missing from its books.
 public struct BooksRewound: Event {
     public static let name = "ledger.books.rewound.v1"
 
@@ -111,13 +111,15 @@ public struct BooksRewound: Event {
     public static var example: BooksRewound { BooksRewound(rewindID: Example.book, from: Example.moment, until: Example.later) }
 }
 
-/// Canteen's database went back in time: of the sales that it told of in this period under an earlier epoch, only the named ones exist.
+/// Canteen's database went back to an earlier state and may have lost sales.
+///
+/// Of the sales that it published in this period under an earlier epoch, only the named ones exist.
 public struct SalesForgotten: Event {
     public static let name = "canteen.sales.forgotten.v1"
 
     public let comparisonID: UUID
     public let from: Date
-    /// Not included.
+    /// The end of the period, exclusive.
     public let until: Date
     /// The sales that Canteen still has, or Ledger still charges.
     public let keptSaleIDs: [UUID]

@@ -9,9 +9,9 @@ public struct ContractPrice: Sendable, Equatable {
     public struct Month: Sendable, Equatable {
         /// The first day of the calendar month.
         public let month: Day
-        /// The contract's first day in it, on which it is paid (CE-9).
+        /// The contract's first day in the month, on which the month is paid (CE-9).
         public let firstDay: Day
-        /// The contract's last day in it.
+        /// The contract's last day in the month.
         public let lastDay: Day
         public let certificate: Money
         public let parents: Money
@@ -22,11 +22,11 @@ public struct ContractPrice: Sendable, Equatable {
     /// The contract's last day; never after the group's or after 31 December (CE-5).
     public let until: Day
     public let price: Money
-    /// The most that a certificate may pay of it.
+    /// The most that a certificate may pay of the price.
     public let normativeCost: Money
     public let certificatePart: Money
     public let parentsPart: Money
-    /// What the certificate has left after it.
+    /// The certificate's free balance after this contract.
     public let balanceLeft: Money
 
     /// - Parameters:

@@ -16,16 +16,16 @@ public struct RecordExport: Command {
     public let exportID: UUID
     public let schoolID: UUID
     public let takenBy: UUID
-    /// “journal”: where he took it.
+    /// The service that the file was downloaded from: “journal”.
     public let service: String
-    /// The name under which he got an export; of a paper the last step of its address, which names nobody.
+    /// The name of a downloaded export; for a document, the last segment of its URL, which names nobody.
     public let fileName: String
     public let at: Date
     /// A ``NamedPaper``; none for a part of the school's export.
     public let paper: String?
-    /// Those that the paper is about, as they were called that day.
+    /// The classes that the document is about, as they were called that day.
     public let classes: String?
-    /// Of a paper about one pupil.
+    /// The pupil, if the document is about one.
     public let pupilID: UUID?
 
     public init(
@@ -44,7 +44,7 @@ public struct RecordExport: Command {
     }
 
     public var aggregate: UUID { exportID }
-    /// It is written down however late.
+    /// Never expires: the export is logged however late the command arrives.
     public var expiresAt: Date? { nil }
 
     public static var example: RecordExport {

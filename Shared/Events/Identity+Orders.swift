@@ -14,7 +14,7 @@ public enum OrderKind: String, DescribedEnum {
 /// Why a pupil leaves (MV-4).
 public enum LeavingReason: String, DescribedEnum {
     case finished
-    /// A transfer to another school is one.
+    /// The family's wish, which includes a transfer to another school.
     case familysWish
     case familyEducation
     case expulsion
@@ -44,14 +44,14 @@ public struct PupilOrderChanged: VersionedEvent {
     public let schoolID: UUID
     public let personID: UUID
     public let kind: OrderKind
-    /// His first day in the new class, or away. It may lie ahead.
+    /// The pupil's first day in the new class, or away from the school. It may be in the future.
     public let effectiveOn: Day
     /// Nil while the line waits for its order's number.
     public let order: SignedPaper?
     public let fromClassID: UUID?
     public let toClassID: UUID?
     public let reason: LeavingReason?
-    /// Where he comes from or goes to: a school, or only a place and region (MV-5).
+    /// Where the pupil comes from or goes to: a school, or only a place and region (MV-5).
     public let elsewhere: String?
     /// The school year that a promotion, repeating or graduation concludes: 2026 for 2026/27.
     public let year: Int?
@@ -59,7 +59,7 @@ public struct PupilOrderChanged: VersionedEvent {
     public let council: SignedPaper?
     /// A promotion with academic debts (MV-8).
     public let isConditional: Bool
-    /// The number of his personal file in the alphabetical book: «К-42» (MV-1).
+    /// The number of the pupil's personal file in the alphabetical book: «К-42» (MV-1).
     public let fileNumber: String?
     /// True when it is cancelled.
     public let ended: Bool

@@ -1,6 +1,6 @@
 public import Foundation
 
-/// What a guardian has filled in beforehand to file applications for one child (ID-39). Only Journal hears it.
+/// The details that a guardian has saved for filing applications for one child (ID-39). Only Journal consumes it.
 public struct ParticularsChanged: VersionedEvent {
     public static let name = "identity.particulars.changed.v1"
 
@@ -13,13 +13,13 @@ public struct ParticularsChanged: VersionedEvent {
     public let address: String?
     /// The series and number of the guardian's passport.
     public let passport: String?
-    /// By whom and when that was issued.
+    /// By whom and when the passport was issued.
     public let passportIssued: String?
     /// The guardian's registered address.
     public let registeredAt: String?
     /// The child's document: kind, series and number.
     public let childDocument: String?
-    /// True, with no texts, when one of the two is erased, or the guardian has been merged or may keep particulars no longer.
+    /// True, with no texts, when guardian or child is erased, or the guardian is merged or may store details no longer.
     public let ended: Bool
 
     public init(

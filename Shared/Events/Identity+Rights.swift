@@ -1,11 +1,14 @@
 public import Foundation
 
-/// The whole truth of what a person may do; it replaces everything known of him before.
+/// A person's complete roles and guardianships, which replace all earlier ones.
+///
 /// Its version is the rights number that the person’s tokens carry.
 public struct RightsChanged: VersionedEvent {
     public static let name = "identity.rights.changed.v1"
 
-    /// The roles that every version knows. A reader refuses the whole message for another word among them, so this list never grows.
+    /// The roles that every release knows.
+    ///
+    /// A consumer refuses the whole message for another value among them, so this list never grows.
     private enum CommonRole: String, DescribedEnum {
         case classTeacher, subjectTeacher, deputyHead, director, socialPedagogue, psychologist, nurse, librarian, secretary, curator
         case tutor, cashier, kitchen
@@ -20,7 +23,7 @@ public struct RightsChanged: VersionedEvent {
         let classID: UUID?
     }
 
-    /// Never over one class.
+    /// A role outside `CommonRole`; it is never limited to one class.
     private struct FurtherRoleHeld: Codable, Hashable, Sendable {
         let schoolID: UUID
         let role: String
@@ -36,7 +39,7 @@ public struct RightsChanged: VersionedEvent {
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
     private let commonRoles: [CommonRoleHeld]
-    /// All other roles; a reader passes over those that he does not know. Nil when there are none.
+    /// The roles outside `CommonRole`; a consumer skips those that it does not know. Nil when there are none.
     private let furtherRoles: [FurtherRoleHeld]?
     public let children: [Guardianship]
     /// True when it exists no more; the other fields then say what was last known.
@@ -56,7 +59,7 @@ public struct RightsChanged: VersionedEvent {
         self.ended = ended
     }
 
-    /// The roles that he holds, of those that this version knows.
+    /// The person's roles, without those that this release does not know.
     public var roles: [RoleHeld] {
         let common = commonRoles.compactMap { held in
             Role(rawValue: held.role.rawValue).map { RoleHeld(schoolID: held.schoolID, role: $0, classID: held.classID) }

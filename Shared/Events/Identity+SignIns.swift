@@ -1,8 +1,8 @@
 public import Foundation
 
-/// All of somebody's sessions were ended at once, or all but the one in which he did it: by himself, or with a new password.
+/// All of a person's sessions, or all but the current one, were ended at his request or by a new password.
 ///
-/// Whatever was handed out in his name to work without a session is worth nothing any more.
+/// Whatever was issued in his name to work without a session is no longer valid.
 public struct SignInsEnded: Event {
     public static let name = "identity.sign-ins.ended.v1"
 

@@ -5,7 +5,7 @@ public import Kernel
 public enum AbsenceNoteReason: String, DescribedEnum {
     case illness
     case doctor
-    /// What the family has to do.
+    /// Family circumstances.
     case family
     /// An olympiad, a match, a performance.
     case competition
@@ -35,9 +35,9 @@ public struct AbsenceNoteChanged: VersionedEvent {
     public let from: Day
     /// The last day, included; the same for a single day.
     public let until: Day
-    /// Of a single day: the number of the first lesson that is missed; nil when he does not come in the morning.
+    /// For a single day, the number of the first missed lesson; nil when the child is away from the morning.
     public let firstLesson: Int?
-    /// Of a single day: the number of the last lesson that is missed; nil when he does not come back.
+    /// For a single day, the number of the last missed lesson; nil when the child does not come back.
     public let lastLesson: Int?
     /// When the first missed lesson begins, by the school's clock; nil where ``firstLesson`` is.
     public let awayFrom: TimeOfDay?
@@ -45,7 +45,7 @@ public struct AbsenceNoteChanged: VersionedEvent {
     public let awayUntil: TimeOfDay?
     public let reason: AbsenceNoteReason
     public let state: AbsenceNoteState
-    /// When a parent last said so; that somebody confirms it does not change this moment.
+    /// When a parent last sent or changed the note; a confirmation does not change this moment.
     public let at: Date
     /// True when it was taken back; the other fields then say what was last known.
     public let ended: Bool
@@ -72,7 +72,7 @@ public struct AbsenceNoteChanged: VersionedEvent {
         self.ended = ended
     }
 
-    /// Whether he is away from the first lesson to the last, on every day of it.
+    /// Whether the child is away from the first lesson to the last, on every day of the note.
     public var isWholeDays: Bool { firstLesson == nil && lastLesson == nil }
 
     public var aggregate: UUID { noteID }
@@ -85,17 +85,17 @@ public struct AbsenceNoteChanged: VersionedEvent {
     }
 }
 
-/// What the school's gate, the register and the parents say of a pupil's day that does not fit together (BY-08).
+/// How the gate, the attendance register and the parents' notes disagree about a pupil's day (BY-08).
 public enum DiscrepancyKind: String, DescribedEnum {
-    /// He is at school by the gate, and absent by the register.
+    /// The gate shows the pupil at school, but the register marks him absent.
     case markedAbsent
-    /// He went out before his lessons were over, and nobody has said why.
+    /// The pupil went out before his lessons were over, and nobody has said why.
     case leftEarly
-    /// He is not there, and nobody has said why.
+    /// The pupil is absent, and nobody has said why.
     case absentWithoutReason
 }
 
-/// Something about a pupil's day did not fit together for an hour, and the class teacher has not set it right: now his parents hear of it.
+/// A discrepancy in a pupil's attendance has lasted an hour without the class teacher's fix: his parents are notified.
 public struct DiscrepancyChanged: VersionedEvent {
     public static let name = "journal.discrepancy.changed.v1"
 
@@ -106,12 +106,12 @@ public struct DiscrepancyChanged: VersionedEvent {
     public let schoolID: UUID
     public let day: Day
     public let kind: DiscrepancyKind
-    /// The numbers of the lessons that it is about; empty when he did not come at all.
+    /// The numbers of the lessons concerned; empty when the pupil did not come at all.
     public let lessons: [Int]
-    /// When he came in, or went out, by the school's clock.
+    /// When the pupil passed the gate, in the school's local time.
     public let passedAt: TimeOfDay?
     public let at: Date
-    /// True when it has been set right.
+    /// True when the discrepancy has been resolved.
     public let ended: Bool
 
     public init(

@@ -39,7 +39,9 @@ public struct SubjectAverage: Codable, Sendable, Equatable {
     public let from: Day
     /// The last day whose lessons count for the period.
     public let until: Day
-    /// The oldest first; the last one is the present average. Of days more than two weeks ago only the latest is kept.
+    /// The average's history, oldest first; the last step is the present average.
+    ///
+    /// Of days more than two weeks ago only the latest is included.
     public let steps: [AverageStep]
 
     public init(subject: String, period: String, from: Day, until: Day, steps: [AverageStep]) {
@@ -51,7 +53,7 @@ public struct SubjectAverage: Codable, Sendable, Equatable {
     }
 }
 
-/// The average of the marks for all lessons up to a day on which there was one.
+/// The average of the marks for all lessons up to a day that had a mark.
 public struct AverageStep: Codable, Sendable, Equatable {
     public let day: Day
     /// 433 is 4.33.

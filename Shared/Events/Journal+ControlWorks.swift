@@ -10,9 +10,9 @@ public struct ControlWorkRequestChanged: VersionedEvent {
     public let version: Int64
     public let schoolID: UUID
     public let classID: UUID
-    /// Who is to write the work, where it is not the whole class.
+    /// The group that is to write the work; nil for the whole class.
     public let groupID: UUID?
-    /// Who asks.
+    /// The teacher who asks.
     public let teacherID: UUID
     public let subject: String
     /// The day of the lesson.

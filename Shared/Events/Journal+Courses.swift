@@ -1,22 +1,22 @@
 public import Foundation
 public import Kernel
 
-/// What has become of a pupil’s wish to learn in a course.
+/// The state of a pupil’s sign-up for a course.
 public enum CourseState: String, DescribedEnum {
-    /// He has a place, if the course opens.
+    /// The pupil has a place, if the course opens.
     case signedUp
-    /// The course is full: he waits for a place.
+    /// The course is full: the pupil waits for a place.
     case waiting
-    /// A place is free and waits for his answer.
+    /// A place is free and waits for the pupil's answer.
     case offered
-    /// He wants it no more, or has not answered in time.
+    /// The pupil has withdrawn, or has not answered in time.
     case declined
-    /// The course has opened, and he learns there.
+    /// The course has opened, and the pupil attends it.
     case admitted
     case notOpened
 }
 
-/// A pupil has signed up for a course, or something has become of it. It is told to him alone.
+/// A pupil has signed up for a course, or the sign-up has changed state. Only the pupil is notified.
 public struct CourseSignUpChanged: VersionedEvent {
     public static let name = "journal.course-sign-up.changed.v1"
 
@@ -28,12 +28,12 @@ public struct CourseSignUpChanged: VersionedEvent {
     /// What the course is called.
     public let title: String
     public let state: CourseState
-    /// Until when an offered place waits for him; none in any other state.
+    /// The deadline for accepting an offered place; nil in any other state.
     public let answerBy: Date?
     public let at: Date
-    /// The day of it, by the clock of the school.
+    /// The day of the change, in the school's time zone.
     public let day: Day
-    /// True when he wants it no more; the other fields then say what was last known.
+    /// True when the pupil has withdrawn; the other fields then say what was last known.
     public let ended: Bool
 
     public init(

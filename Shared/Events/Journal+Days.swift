@@ -30,7 +30,7 @@ public struct SchoolDaysChanged: VersionedEvent {
     public let schoolID: UUID
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
-    /// By their first day.
+    /// The terms, sorted by their first day.
     public let terms: [TermDays]
     /// Days on which no class has lessons, except those that `classDays` names.
     public let daysOff: [Day]

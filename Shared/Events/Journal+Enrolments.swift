@@ -3,7 +3,7 @@ public import Kernel
 
 /// What has become of a child's place at an organisation of supplementary education.
 public enum EnrolmentState: String, DescribedEnum {
-    /// He has a place.
+    /// The child has a place.
     case enrolled
     /// Study goes on in the next financial year, unless the family objects.
     case prolonged
@@ -11,7 +11,7 @@ public enum EnrolmentState: String, DescribedEnum {
     case rejected
     /// The organisation has ended the contract.
     case terminated
-    /// The family wants it no more.
+    /// The family has given up the place.
     case left
 }
 
@@ -19,7 +19,7 @@ public enum EnrolmentState: String, DescribedEnum {
 public struct EnrolmentChanged: VersionedEvent {
     public static let name = "journal.enrolment.changed.v1"
 
-    /// The contract's; of an application that was refused its own.
+    /// The contract's id; for a refused application, the application's.
     public let enrolmentID: UUID
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
@@ -38,7 +38,7 @@ public struct EnrolmentChanged: VersionedEvent {
     /// The last day on which the family can refuse a prolongation.
     public let objectionUntil: Day?
     public let at: Date
-    /// The day of it, by the clock of the organisation.
+    /// The day of the change, in the organisation's time zone.
     public let day: Day
     /// True when there is no place any more; the other fields then say what was last known.
     public let ended: Bool

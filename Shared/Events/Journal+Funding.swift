@@ -25,15 +25,15 @@ public struct FundingRequested: VersionedEvent {
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
     public let personID: UUID
-    /// A school as Identity knows it.
+    /// The organisation that teaches, which Identity stores as a school.
     public let organisationID: UUID
     /// What the programme is called.
     public let programme: String
-    /// The word under which the municipality's rate stands: `technical`.
+    /// The programme's direction of study, which selects the municipality's rate: `technical`.
     public let direction: String
-    /// Of the programme, from the group's first day to its last.
+    /// The price of the programme, from the group's first day to its last.
     public let wholePrice: Money
-    /// Of the whole programme.
+    /// The hours of the whole programme.
     public let hours: Int
     public let groupFrom: Day
     public let groupUntil: Day
@@ -45,17 +45,19 @@ public struct FundingRequested: VersionedEvent {
     public let confirmedOn: Day
     /// Who agreed to the parents' part.
     public let guardianID: UUID?
-    /// The most that the family has said yes to paying.
+    /// The most that the family has agreed to pay.
     public let agreedParentsPart: Money
     /// Set for a contract that ran before certificates paid: the first day that is paid for. Such a contract is never refused, and its
     /// parents' part is not taken from the child's account.
     public let chargedFrom: Day?
     /// The certificate's part as Ledger last reported it reserved. A Ledger restored from before that reserves the same again and refuses nothing.
     public let reservedBefore: Money?
-    /// The last day of study of a terminated contract. Months that begin after it go back, also when they have been paid.
+    /// The last day of study of a terminated contract.
+    ///
+    /// The money for months that begin after it is returned, also when they have been paid.
     public let endsOn: Day?
     public let undelivered: [UndeliveredShare]
-    /// True when the contract is withdrawn: it never took effect, and everything goes back.
+    /// True when the contract is withdrawn: it never took effect, and all its money is returned.
     public let ended: Bool
 
     public init(
@@ -91,7 +93,9 @@ public struct FundingRequested: VersionedEvent {
     public var isWithdrawn: Bool { ended }
     public var isInherited: Bool { chargedFrom != nil }
 
-    /// What it costs at a rate, and how a free balance splits it. Of an inherited contract only the days from `chargedFrom` count.
+    /// Returns the contract's price at a rate, split between the certificate's free balance and the parents.
+    ///
+    /// Of an inherited contract only the days from `chargedFrom` count.
     public func price(rate: Money?, freeBalance: Money) -> ContractPrice {
         ContractPrice(
             wholePrice: wholePrice, hours: hours, rate: rate, groupFrom: groupFrom, groupUntil: groupUntil,

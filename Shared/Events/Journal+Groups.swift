@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// What kind of people learn together.
+/// The kind of a teaching group.
 public enum GroupKind: String, DescribedEnum {
     /// A class as a whole. The group has the class's identifier, and its members are the class's pupils, whom Identity names.
     case wholeClass
@@ -21,9 +21,9 @@ public enum GroupKind: String, DescribedEnum {
 /// Somebody who learns in a group, and when.
 public struct GroupMember: Codable, Sendable, Hashable {
     public let personID: UUID
-    /// The first day; nil when he was always there.
+    /// The first day in the group; nil for a member from the start.
     public let from: Day?
-    /// The last day; nil while he stays.
+    /// The last day in the group; nil while the membership lasts.
     public let until: Day?
 
     public init(personID: UUID, from: Day? = nil, until: Day? = nil) {
@@ -36,11 +36,11 @@ public struct GroupMember: Codable, Sendable, Hashable {
 /// Somebody who teaches a group a subject, and when.
 public struct GroupTeacher: Codable, Sendable, Hashable {
     public let personID: UUID
-    /// Who teaches physical education to a class writes no mathematics there.
+    /// The only subject whose gradebook this teacher may write in the group.
     public let subject: String
-    /// The first day; nil when he always did.
+    /// The first day of teaching; nil for a teacher from the start.
     public let from: Day?
-    /// The last day; nil while he goes on.
+    /// The last day of teaching; nil while it goes on.
     public let until: Day?
 
     public init(personID: UUID, subject: String, from: Day? = nil, until: Day? = nil) {
@@ -51,7 +51,7 @@ public struct GroupTeacher: Codable, Sendable, Hashable {
     }
 }
 
-/// People who learn together, with everybody who ever learned or taught there.
+/// The full state of a teaching group, with all its past and present members and teachers.
 public struct GroupChanged: VersionedEvent {
     public static let name = "journal.group.changed.v1"
 
@@ -63,7 +63,7 @@ public struct GroupChanged: VersionedEvent {
     public let kind: GroupKind
     /// As the school calls it: “7Б”, “1 группа”, “Шахматы”.
     public let title: String
-    /// What is learned there; nil for a whole class, which learns many things.
+    /// The subject taught; nil for a whole class, which has many.
     public let subject: String?
     /// The classes it takes its pupils from; none where anybody of the school may come.
     public let classIDs: [UUID]

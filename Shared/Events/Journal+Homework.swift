@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 
-/// Homework was given beside that of a lesson, or taken back: with files, or to some pupils alone (JR-01).
+/// Homework with files, or for some pupils alone, was set in addition to a lesson's own, or withdrawn (JR-01).
 public struct HomeworkChanged: VersionedEvent {
     public static let name = "journal.homework.changed.v1"
 
@@ -9,17 +9,17 @@ public struct HomeworkChanged: VersionedEvent {
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
     public let classID: UUID
-    /// Who learned, where it was not the whole class.
+    /// The group that got the homework; nil for the whole class.
     public let groupID: UUID?
     public let subject: String
     public let text: String
-    /// The day for which it is.
+    /// The day on which the homework is due.
     public let due: Day
-    /// Whether it is for everybody who learns there.
+    /// Whether the homework is for every pupil of the class or group.
     public let isForAll: Bool
-    /// For whom it is, where it is not for all; nobody else may read it.
+    /// The pupils who got the homework, unless `isForAll`; nobody else may read it.
     public let personIDs: [UUID]
-    /// What hangs on it: worksheets, presentations. Nil where that was not told.
+    /// The attached worksheets and presentations; nil in a message that does not list them.
     public let files: [HomeworkFile]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
@@ -51,7 +51,7 @@ public struct HomeworkChanged: VersionedEvent {
     }
 }
 
-/// A file of a task: by its identifier whoever may read the task gets it from Journal.
+/// A file attached to homework; whoever may read the homework downloads it from Journal by its id.
 public struct HomeworkFile: Codable, Sendable, Equatable {
     public let id: UUID
     public let name: String

@@ -3,9 +3,9 @@ public import Kernel
 
 /// When a lesson begins and ends.
 public struct BellTime: Codable, Sendable, Equatable {
-    /// From 1.
+    /// The school shift, counted from 1.
     public let shift: Int
-    /// Which lesson of its day.
+    /// The lesson's number in the day.
     public let number: Int
     public let startsAt: TimeOfDay
     public let endsAt: TimeOfDay
@@ -32,16 +32,16 @@ public struct SchoolHolidays: Codable, Sendable, Equatable {
     }
 }
 
-/// The usual bells and the holidays of a school year, as a school tells them to everybody.
+/// The usual bells and the holidays of a school year, as a school announces them publicly.
 public struct SchoolHoursChanged: VersionedEvent {
     public static let name = "journal.school-hours.changed.v1"
 
     public let schoolID: UUID
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
-    /// By shift and number.
+    /// The lesson times, sorted by shift and number.
     public let bells: [BellTime]
-    /// In their order.
+    /// The holidays, in calendar order.
     public let holidays: [SchoolHolidays]
     public let ended: Bool
 

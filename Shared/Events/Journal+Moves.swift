@@ -20,9 +20,9 @@ public struct LessonMove: Codable, Sendable, Equatable {
     /// The lesson as the timetable knows it: the same wherever it is moved, and when it is cancelled.
     public let lessonID: UUID
     public let subject: String
-    /// The part of the class that learns there; nil for all of it.
+    /// The group that has the lesson; nil for the whole class.
     public let groupID: UUID?
-    /// Where the timetable has it.
+    /// The lesson's original time in the timetable.
     public let from: Hour
     public let to: Hour
 

@@ -1,7 +1,9 @@
 import Foundation
 import Kernel
 
-/// A teacher is reminded of what his gradebooks lack in a period. The counts follow his work, and the reminder ends with it.
+/// A teacher is reminded of what his gradebooks lack in a period.
+///
+/// The counts are updated as he fills the gaps, and the reminder ends when none is left.
 public struct GradebookReminderChanged: VersionedEvent {
     public static let name = "journal.gradebook-reminder.changed.v1"
 
@@ -10,13 +12,13 @@ public struct GradebookReminderChanged: VersionedEvent {
     public let version: Int64
     public let schoolID: UUID
     public let teacherID: UUID
-    /// The school's day on which he was reminded.
+    /// The day on which the teacher was reminded, in the school's time zone.
     public let remindedOn: Day
-    /// The last day on which it is shown.
+    /// The last day on which the reminder is shown.
     public let lastDay: Day
     public let lessonsWithoutTopic: Int
     public let lessonsWithoutHomework: Int
-    /// A pupil counts once in each subject.
+    /// How many pupils have too few marks; a pupil counts once in each subject.
     public let pupilsWithFewMarks: Int
     public let missingPeriodMarks: Int
     /// True when the work is done or the period is closed.

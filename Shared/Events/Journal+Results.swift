@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// What a pupil has come to in a subject after a period, in a year, in an examination or finally; set, corrected or taken back.
+/// A pupil's term, year, examination or final mark in a subject was set, corrected or withdrawn.
 public struct ResultChanged: VersionedEvent {
     public static let name = "journal.result.changed.v1"
 
@@ -11,7 +11,7 @@ public struct ResultChanged: VersionedEvent {
     public let personID: UUID
     public let schoolID: UUID
     public let grade: Int
-    /// In which the school year began.
+    /// The calendar year in which the school year began.
     public let year: Int
     /// “1” to “9” for a period of the year, “year”, “exam”, “final”.
     public let part: String

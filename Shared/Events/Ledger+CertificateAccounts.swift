@@ -1,9 +1,9 @@
 public import Foundation
 public import Kernel
 
-/// How far a child's certificate has come (CE-2, CE-3).
+/// The state of a child's certificate (CE-2, CE-3).
 public enum CertificateState: String, DescribedEnum {
-    /// He has none. A family's request may wait.
+    /// The child has no certificate. A family's request may be pending.
     case notIssued = "none"
     /// It has its number, and the child's documents are not checked yet.
     case issued
@@ -11,7 +11,7 @@ public enum CertificateState: String, DescribedEnum {
     case active
 }
 
-/// Where a number was found.
+/// Where a certificate's number came from.
 public enum CertificateSource: String, DescribedEnum {
     /// Staff entered it with a nominal.
     case ledger
@@ -19,11 +19,11 @@ public enum CertificateSource: String, DescribedEnum {
     case journal
     /// It was printed on a statement.
     case identity
-    /// A family asks for it.
+    /// The number is in a family's pending request.
     case request
 }
 
-/// A number that somebody holds to be the child's.
+/// A number that one source gives for a child's certificate.
 public struct CertificateClaim: Codable, Sendable, Equatable {
     public let source: CertificateSource
     public let number: String
@@ -36,7 +36,7 @@ public struct CertificateClaim: Codable, Sendable, Equatable {
 
 /// A family's request to activate a certificate, which waits for the keeper of the register.
 public struct CertificateRequest: Codable, Sendable, Equatable {
-    /// As the family typed it.
+    /// The certificate's number as the family typed it.
     public let number: String
     public let day: Day
 
@@ -46,7 +46,7 @@ public struct CertificateRequest: Codable, Sendable, Equatable {
     }
 }
 
-/// The keeper's no to a family's last request.
+/// The register keeper's refusal of a family's last request.
 public struct CertificateDecline: Codable, Sendable, Equatable {
     /// In the keeper's words.
     public let reason: String
@@ -58,18 +58,18 @@ public struct CertificateDecline: Codable, Sendable, Equatable {
     }
 }
 
-/// What is a child's own in a financial year; the rest is in the terms of his register.
+/// A certificate's own figures for a financial year; those common to all children are in the register's terms.
 public struct CertificateYear: Codable, Sendable, Equatable {
     public let year: Int
-    /// For the whole year, where staff has entered one for this child. It goes before that of the terms.
+    /// The face value for the whole year, if staff entered one for this child; it overrides that of the terms.
     public let nominal: Money?
     /// How many programmes the budget pays, where staff has entered it for this child.
     public let programmes: Int?
     /// When a certified programme was chosen: from then on the nominal shrinks no more (SE-03).
     public let chosenOn: Day?
-    /// The balance that the year's first reserve found (CE-7).
+    /// The certificate's balance at the year's first reservation (CE-7).
     public let frozen: Money?
-    /// Held for the coming months of contracts.
+    /// The money reserved for the coming months of contracts.
     public let reserved: Money
     public let paid: Money
 
@@ -132,17 +132,17 @@ public struct CertificateAccountChanged: VersionedEvent {
     /// When staff activated it; nil for one that was active before there was a register.
     public let activatedOn: Day?
     public let request: CertificateRequest?
-    /// Stands until the next request or the activation.
+    /// The refusal of the last request, until the next request or the activation.
     public let declined: CertificateDecline?
     /// The stored numbers of the child while they disagree and the keeper has not decided; else empty.
     public let claims: [CertificateClaim]
     /// Whether another child has the same number.
     public let isNumberShared: Bool
-    /// The oldest first. A year in which nothing is the child's own is left out.
+    /// The figures by year, oldest first. A year without figures of the child's own is left out.
     public let years: [CertificateYear]
-    /// To the last command about this child.
+    /// The result of the last command about this child.
     public let answer: CertificateAnswer?
-    /// True when the child has been forgotten.
+    /// True when the child's personal data has been erased.
     public let ended: Bool
 
     public init(
@@ -174,9 +174,9 @@ public struct CertificateAccountChanged: VersionedEvent {
     /// Whether an organisation can enrol the child on a day (SE-01).
     public func isActive(on day: Day) -> Bool { state == .active && !ended && !hasExpired(on: day) }
 
-    /// The money of a year as it stands on a day.
+    /// Returns the certificate's balance for a year, as of a day.
     ///
-    /// - Parameter terms: those of the certificate's register, if it has any.
+    /// - Parameter terms: the terms of the certificate's register, if it has any.
     public func balance(of year: Int, on day: Day, terms: CertificateTermsChanged?) -> CertificateBalance {
         let isValid = state != .notIssued && !ended && !hasExpired(on: day) && year <= (lastDay?.year ?? year)
         return CertificateBalance(

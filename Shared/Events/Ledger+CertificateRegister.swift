@@ -22,7 +22,7 @@ public struct RegisterCertificate: Command {
     /// A command that comes again under the same identifier changes nothing.
     public let commandID: UUID
     public let personID: UUID
-    /// The register that the keeper keeps. Ledger refuses unless it is the child's.
+    /// The register for which the keeper acts. Ledger refuses unless it is the child's.
     public let registerID: UUID
     public let action: CertificateAction
     /// Ten digits, or one of the child's stored numbers. Without it the child keeps his own, and Ledger makes one if he has none.
@@ -32,7 +32,7 @@ public struct RegisterCertificate: Command {
     public let lastDay: Day?
     /// Why a request is declined; the family reads it.
     public let reason: String?
-    /// The keeper.
+    /// The register keeper who decided.
     public let by: UUID
 
     public init(
@@ -73,11 +73,11 @@ public struct CertificateTyped: VersionedEvent {
     /// Grows with every request about this child.
     public let version: Int64
     public let number: String
-    /// True for a number that was typed while typing activated a certificate. That one stays active, and is no request.
+    /// True for a number from the time when typing it activated a certificate; that one stays active and is no request.
     public let wasActivated: Bool
     /// The day before the child is eighteen, by what the family typed. It counts only with `wasActivated`.
     public let lastDay: Day?
-    /// When it was typed. The latest request is the one that waits, and one that is said again does not wait again.
+    /// When the number was typed. Only the latest request is pending, and one published again is not reopened.
     public let at: Date
     public let ended: Bool
 
@@ -104,7 +104,7 @@ public struct CertificatePrinted: VersionedEvent {
     public static let name = "identity.certificate.printed.v1"
 
     public let personID: UUID
-    /// Such a number never changes.
+    /// The version of the state; a printed number never changes.
     public let version: Int64
     public let number: String
     public let ended: Bool

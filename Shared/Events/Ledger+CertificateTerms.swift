@@ -3,7 +3,9 @@ public import Kernel
 
 /// What a register pays for one hour of one child in a direction of study (CE-4).
 public struct CertificateRate: Codable, Sendable, Equatable {
-    /// The directions of programmes, in the order in which pages list them. They are texts, so that a new one breaks no reader.
+    /// The directions of programmes, in the order in which pages list them.
+    ///
+    /// They are strings, so that a new one breaks no consumer.
     public static let directions = ["technical", "science", "arts", "sport", "tourism", "social"]
 
     public let direction: String
@@ -18,7 +20,7 @@ public struct CertificateRate: Codable, Sendable, Equatable {
 /// What the certificates of a register can pay in a financial year (SE-02).
 public struct CertificateYearTerms: Codable, Sendable, Equatable {
     public let year: Int
-    /// Of each certificate, for the whole year.
+    /// The face value of each certificate, for the whole year.
     public let nominal: Money?
     /// How many programmes of a child the budget pays; nil sets no limit.
     public let programmes: Int?
@@ -51,7 +53,7 @@ public struct CertificateTermsChanged: VersionedEvent {
     public let registerID: UUID
     /// Grows with every change of this register's terms; only a higher one applies.
     public let version: Int64
-    /// The oldest first.
+    /// The terms of each year, oldest first.
     public let years: [CertificateYearTerms]
     /// An excerpt of the municipal Regulation (SE-06); may be empty.
     public let regulation: String
@@ -72,7 +74,7 @@ public struct CertificateTermsChanged: VersionedEvent {
 
     public var aggregate: UUID { registerID }
 
-    /// Nil where nothing is set for the year.
+    /// Returns the terms of a year; nil where none are set.
     public func terms(of year: Int) -> CertificateYearTerms? { years.first { $0.year == year } }
 
     public static var example: CertificateTermsChanged {
@@ -91,21 +93,25 @@ public struct CertificateBalance: Sendable, Equatable {
     public let year: Int
     /// The nominal of the whole year; nil where nobody has set one.
     public let yearly: Money?
-    /// What the year gives this child (D-06), with what is reserved and paid of it. Nil where there is no nominal or certificate.
+    /// This child's face value for the year (D-06), including what is reserved and paid.
+    ///
+    /// Nil where there is no nominal or certificate.
     public let nominal: Money?
     public let reserved: Money
     public let paid: Money
     /// What a new contract can reserve, if the cap allows. Nothing is left of a past year (CE-12) or after the last day (CE-2).
     public let free: Money
-    /// From when the nominal shrinks no more.
+    /// The day on which a programme was chosen, from which the nominal shrinks no more.
     public let chosenOn: Day?
     /// How many programmes the budget pays; nil where nobody has said.
     public let programmes: Int?
     /// When true, a family reads a message instead of these sums (SE-05).
     public let isCapReached: Bool
 
-    /// A coming year is whole. Once a programme is chosen, a higher nominal still reaches the child, and a lower one takes nothing from
-    /// what his first reserve found.
+    /// Computes the balance as of a day; a future year has its full nominal.
+    ///
+    /// Once a programme is chosen, a higher nominal still reaches the child, and a lower one does not reduce the
+    /// balance frozen at his first reservation.
     ///
     /// - Parameter isValid: whether the child has a certificate on that day and in that year.
     public init(own: CertificateYear, terms: CertificateYearTerms?, isValid: Bool = true, on day: Day) {

@@ -10,7 +10,7 @@ public struct CertificateChanged: VersionedEvent {
     public let version: Int64
     public let schoolID: UUID
     public let year: Int
-    /// For the whole year, as the municipality has set it.
+    /// The face value for the whole year, as the municipality has set it.
     public let nominal: Money
     /// When a certified programme was chosen: from then on it shrinks no more.
     public let chosenOn: Day?

@@ -1,20 +1,20 @@
 public import Foundation
 public import Kernel
 
-/// What a school's supplier of meals was booked on a day, altogether: whoever was told of each charge can see whether one is missing.
+/// The total booked to a school's meal supplier on a day, by which a consumer of the charges can detect a missing one.
 public struct DayBooked: VersionedEvent {
     public static let name = "ledger.day.booked.v1"
 
-    /// Of school and day.
+    /// Identifies the pair of school and day.
     public let bookID: UUID
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
     public let schoolID: UUID
     public let day: Day
-    /// Charges that stand; those taken back are not among them.
+    /// The number of charges, without reversed ones.
     public let count: Int
     public let amount: Money
-    /// Up to when it was counted: the end of the day, or a moment of today.
+    /// The moment up to which charges were counted: the end of the day, or a moment of today.
     public let until: Date
     public let ended: Bool
 
@@ -40,15 +40,15 @@ public struct DayBooked: VersionedEvent {
 
 /// One movement behind the sum of a day: a charge, or one that was taken back.
 public struct BookedCharge: Codable, Sendable, Equatable {
-    /// Of the movement; told again it is the same.
+    /// The movement's id, which stays the same when it is published again.
     public let movementID: UUID
     public let chargeID: UUID
     public let saleID: UUID
     public let personID: UUID
-    /// Below zero for what was taken back.
+    /// The amount; negative for a reversed charge.
     public let amount: Money
     public let what: String
-    /// Whose purchase it is; without the network the till's day, which may be long before the booking.
+    /// The day of the purchase; for an offline sale the till's day, which may be long before the booking.
     public let soldOn: Day
     public let at: Date
 
@@ -64,17 +64,17 @@ public struct BookedCharge: Codable, Sendable, Equatable {
     }
 }
 
-/// Some of the movements behind `DayBooked`, by themselves: whoever finds another sum can say which charge it is.
+/// A batch of the movements behind `DayBooked`, by which a consumer with another total finds the differing charge.
 ///
 /// Movements are never changed, so these may come twice and in any order.
 public struct ChargesBooked: Event {
     public static let name = "ledger.charges.booked.v1"
 
-    /// Of school and day.
+    /// Identifies the pair of school and day.
     public let bookID: UUID
     public let schoolID: UUID
     public let day: Day
-    /// A few hundred at most.
+    /// The movements, a few hundred at most.
     public let charges: [BookedCharge]
 
     public init(bookID: UUID, schoolID: UUID, day: Day, charges: [BookedCharge]) {

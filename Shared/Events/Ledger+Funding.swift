@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// How a contract stands with the money of a certificate.
+/// The state of a contract's funding by a certificate.
 public enum FundingState: String, DescribedEnum {
     /// The certificate's part is set aside and is paid month by month; it stays so after the last month.
     case reserved
@@ -18,13 +18,13 @@ public enum FundingRefusal: String, DescribedEnum {
     case notActive
     /// Nobody has set the certificate's nominal for the contract's year.
     case noNominal
-    /// The part does not fit under the year's cap (CE-13).
+    /// The certificate's part would exceed the year's cap (CE-13).
     case cap
-    /// The contract has no day within its group's.
+    /// None of the contract's days lies within its group's dates.
     case noDays
 }
 
-/// One month of a contract, less what has gone back of it.
+/// One month of a contract, less the money that has been returned.
 public struct FundedMonth: Codable, Sendable, Equatable {
     /// The first day of the calendar month.
     public let month: Day
@@ -55,19 +55,21 @@ public struct FundingChanged: VersionedEvent {
     /// What the programme is called.
     public let programme: String
     public let state: FundingState
-    /// Of a refused one.
+    /// Why funding was refused; nil in any other state.
     public let refusal: FundingRefusal?
     /// The financial year that pays.
     public let year: Int
     public let price: Money
     public let normativeCost: Money
-    /// As it was reserved, or would be with the parents' yes; what went back later is not taken off.
+    /// The certificate's part as reserved, or as it would be with the parents' consent; later returns are not deducted.
     public let certificatePart: Money
-    /// What is taken from the child's account, likewise. Nothing for an inherited contract, whatever the certificate leaves of its price.
+    /// The part taken from the child's account, without deducting later returns.
+    ///
+    /// Zero for an inherited contract, whatever the certificate leaves of its price.
     public let parentsPart: Money
-    /// The months that stand, or would with the parents' yes.
+    /// The months that are funded, or would be with the parents' consent.
     public let months: [FundedMonth]
-    /// What has gone back to the certificate.
+    /// The money returned to the certificate.
     public let returned: Money
     /// The contract ran before certificates paid.
     public let isInherited: Bool

@@ -20,7 +20,7 @@ public struct MealMonthSum: Codable, Sendable, Equatable {
 public struct MealMonthAccount: Codable, Sendable, Equatable {
     public let personID: UUID
     public let paidIn: Money
-    /// When the month ended.
+    /// The balance at the end of the month.
     public let balance: Money
 
     public init(personID: UUID, paidIn: Money, balance: Money) {
@@ -34,7 +34,7 @@ public struct MealMonthAccount: Codable, Sendable, Equatable {
 public struct MealMonthChanged: VersionedEvent {
     public static let name = "ledger.meal-month.changed.v1"
 
-    /// Of school and month.
+    /// Identifies the pair of school and month.
     public let monthID: UUID
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
@@ -42,9 +42,9 @@ public struct MealMonthChanged: VersionedEvent {
     /// The first day of the month.
     public let month: Day
     public let sums: [MealMonthSum]
-    /// Empty while the month lasts.
+    /// The children's accounts at the month's end; empty while the month lasts.
     public let accounts: [MealMonthAccount]
-    /// Up to when it was counted.
+    /// The moment up to which the sums were counted.
     public let until: Date
     /// Nil while the month is open. A closed month never changes.
     public let closedAt: Date?

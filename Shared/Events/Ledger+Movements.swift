@@ -9,15 +9,15 @@ public enum MovementKind: String, DescribedEnum {
     case payout
     /// Back to the card that it came from (AC-02).
     case cardReturn
-    /// The payment system that had brought it took it back (AC-03).
+    /// The payment system cancelled its own top-up (AC-03).
     case cancelledTopUp
 }
 
-/// Money moved on a child's account. Purchases, top-ups, refunds and paid services are said by messages of their own.
+/// Money moved on a child's account. Purchases, top-ups, refunds and paid services have events of their own.
 public struct MoneyMoved: Event {
     public static let name: String = "ledger.money.moved.v1"
 
-    /// Of the movement; a family transfer is said once for each of its two children.
+    /// The movement's id; a family transfer is published once for each of its two children.
     public let movementID: UUID
     public let personID: UUID
     public let kind: MovementKind

@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// A child has a certificate of entitlement (AC-08): Canteen cooks for him by it. What it pays stays in Ledger.
+/// A child has a certificate of entitlement (AC-08), by which Canteen plans his meals. Its amounts stay in Ledger.
 public struct SubsidyChanged: VersionedEvent {
     public static let name = "ledger.subsidy.changed.v1"
 

@@ -7,7 +7,7 @@ public struct SupplyAccountChanged: Event {
 
     public let changeID: UUID
     public let schoolID: UUID
-    /// The payer's otherwise.
+    /// True for the supplier's details, false for the school's own as the payer.
     public let isSupplier: Bool
     /// The last four digits of the account from now on.
     public let accountEnding: String
@@ -34,9 +34,9 @@ public struct SupplyAccountChanged: Event {
 
 /// What a member of staff is warned of; Notifier has the words.
 public enum WarningKind: String, DescribedEnum {
-    /// His account was entered from a browser that he has not used.
+    /// The person's account was signed in to from a new browser.
     case newBrowser
-    /// Bank details of the school that he directs were changed.
+    /// Bank details of the school that the person directs were changed.
     case bankDetails
 }
 
@@ -50,7 +50,7 @@ public struct SendWarningLetter: Command {
     public let email: String
     /// “ru” or “en”.
     public let language: String
-    /// How the person is spoken to.
+    /// The name by which the letter addresses the person.
     public let greeting: String
     /// The browser with its network address, or the school's name.
     public let about: String

@@ -4,7 +4,7 @@ public import Kernel
 // A school's change of year (MV-11): Journal tells how the year has ended, Identity says how far the change is, and every service
 // answers when it has followed. One conversation, so it stands in one file.
 
-/// How far a change of year is.
+/// The stage that a change of school year has reached.
 public enum YearChangeState: String, DescribedEnum {
     /// The school prepares it; nothing has changed for anybody.
     case prepared
@@ -36,7 +36,9 @@ public struct PupilStep: Codable, Sendable, Hashable {
     public let fromClassID: UUID?
     /// Nil for a graduate or leaver; the same class for somebody who repeats the year or awaits an examination.
     public let toClassID: UUID?
-    /// The version of the pupil's state after the change was applied or undone: whoever knows it or a newer one has followed.
+    /// The version of the pupil's state after the change was applied or undone.
+    ///
+    /// A service that has this version or a newer one has caught up.
     public let placeVersion: Int64
 
     public init(personID: UUID, fromClassID: UUID?, toClassID: UUID?, placeVersion: Int64) {
@@ -51,7 +53,7 @@ public struct PupilStep: Codable, Sendable, Hashable {
 public struct YearChangeChanged: VersionedEvent {
     public static let name = "identity.year-change.changed.v1"
 
-    /// One for a school and year.
+    /// The change's id; there is one for each school and year.
     public let changeID: UUID
     /// Grows with every change of this one; only a higher one applies.
     public let version: Int64
@@ -64,7 +66,7 @@ public struct YearChangeChanged: VersionedEvent {
     /// The first day in the new classes, 1 July or later; nil until it is scheduled.
     public let day: Day?
     public let classes: [ClassStep]
-    /// Empty until it is applied.
+    /// The move of each pupil; empty until the change is applied.
     public let pupils: [PupilStep]
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
@@ -95,7 +97,7 @@ public struct YearChangeChanged: VersionedEvent {
     }
 }
 
-/// A pupil whose year is not simply passed.
+/// A pupil who has academic debts or missing results at the end of the year.
 public struct YearStanding: Codable, Sendable, Hashable {
     public let personID: UUID
     /// Subjects whose final result is «2» or «н/а» (MV-8).
@@ -110,7 +112,9 @@ public struct YearStanding: Codable, Sendable, Hashable {
     }
 }
 
-/// What Journal knows of the two years between which a school changes. It is told whenever it differs, until the change can be undone no more.
+/// What Journal knows of the two years between which a school changes.
+///
+/// It is published whenever it differs, until the change can no longer be undone.
 public struct YearResultsChanged: VersionedEvent {
     public static let name = "journal.year-results.changed.v1"
 
@@ -124,9 +128,9 @@ public struct YearResultsChanged: VersionedEvent {
     public let nextFirstDay: Day?
     /// The grades whose year is not closed.
     public let openGrades: [Int]
-    /// Whoever is not named has passed.
+    /// The pupils with debts or missing results; all others have passed.
     public let standings: [YearStanding]
-    /// Whether the next year has a mark, which ends the undo (MV-12).
+    /// Whether the next year has a mark, after which the change cannot be undone (MV-12).
     public let hasNewMarks: Bool
     /// Whether the old year's books are in the archive.
     public let isArchived: Bool
@@ -161,7 +165,7 @@ public struct YearResultsChanged: VersionedEvent {
 /// A service's answer that it has followed a change of year, or its undoing.
 public struct YearPart: Codable, Sendable, Equatable {
     public let changeID: UUID
-    /// Of the change that is answered, with its owner's epoch: an answer to an older one is passed over.
+    /// The answered version of the change, with its owner's epoch; an answer to an older version is ignored.
     public let changeVersion: Int64
 
     public init(changeID: UUID, changeVersion: Int64) {
@@ -181,35 +185,35 @@ extension YearPartEvent {
     public static var example: Self { Self(part: YearPart(changeID: Example.yearChange, changeVersion: 4)) }
 }
 
-/// Accounts, subsidies and subscriptions.
+/// Ledger has followed a change of year with its accounts, subsidies and subscriptions.
 public struct LedgerFollowedYear: YearPartEvent {
     public static let name = "ledger.year-part.changed.v1"
     public let part: YearPart
     public init(part: YearPart) { self.part = part }
 }
 
-/// Requests for meals, rations and free meals.
+/// Canteen has followed a change of year with its meal orders, rations and free meals.
 public struct CanteenFollowedYear: YearPartEvent {
     public static let name = "canteen.year-part.changed.v1"
     public let part: YearPart
     public init(part: YearPart) { self.part = part }
 }
 
-/// Cards and textbooks.
+/// Access has followed a change of year with its cards and textbooks.
 public struct AccessFollowedYear: YearPartEvent {
     public static let name = "access.year-part.changed.v1"
     public let part: YearPart
     public init(part: YearPart) { self.part = part }
 }
 
-/// Groups, their teachers and plans.
+/// Journal has followed a change of year with its groups, their teachers and plans.
 public struct JournalFollowedYear: YearPartEvent {
     public static let name = "journal.year-part.changed.v1"
     public let part: YearPart
     public init(part: YearPart) { self.part = part }
 }
 
-/// Audiences and letters.
+/// Notifier has followed a change of year with its audiences and letters.
 public struct NotifierFollowedYear: YearPartEvent {
     public static let name = "notifier.year-part.changed.v1"
     public let part: YearPart
