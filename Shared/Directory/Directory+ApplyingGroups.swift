@@ -4,7 +4,7 @@ import Kernel
 public import Postgres
 
 extension Directory {
-    /// Journal's groups, each with everybody who learns and teaches there.
+    /// Stores Journal's groups with their members and teachers, unless newer versions are stored.
     public static func apply(_ told: [Told<GroupChanged>], in tx: borrowing Transaction) throws {
         let states = newest(told)
         guard !states.isEmpty else { return }

@@ -4,8 +4,10 @@ public import Kernel
 public import Postgres
 
 extension Directory {
-    /// The schools with which each of these people has to do on a day: where he works, and where he or a child of his learns, in a
-    /// class or in a group of another organisation. Whoever has to do with none is not there.
+    /// Returns, by person, the schools that each is connected with on a day; people with none are left out.
+    ///
+    /// These are the schools where he works, and where he or a child of his learns, in a class or in a group of another
+    /// organisation.
     public static func belonging(of people: Set<UUID>, on day: Day, in tx: borrowing Transaction) throws -> [UUID: Set<UUID>] {
         guard !people.isEmpty else { return [:] }
         let ids = people.sorted()
@@ -27,16 +29,18 @@ extension Directory {
         return Dictionary(grouping: rows, by: \.0).mapValues { Set($0.map(\.1)) }
     }
 
-    /// The schools in which the viewer has a role that holds the permission, however far it reaches there.
+    /// Returns the schools in which the viewer has a role with the permission, whatever its scope there.
     ///
-    /// What is somebody's own because a record names him (a lesson that he stands in for, a course, a visitor) is so at these only:
-    /// the record outlasts his work.
+    /// A record that names a person (a substitute lesson, a course, a visitor) gives him access at these schools only,
+    /// because the record outlasts his employment.
     public static func workplaces(of viewer: Viewer, _ permission: Permission, in tx: borrowing Transaction) throws -> Set<UUID> {
         Set(try roles(of: viewer.personID, in: tx).filter { permission.roles[$0.role] != nil }.map(\.schoolID))
     }
 
-    /// By which a teacher `t` of a group has not left its school: whoever has teaches there no more, whether the timetable still names
-    /// him or not. One whose rights have not arrived yet has not left.
+    /// The SQL condition that group teacher `t` still has a role at the group's school.
+    ///
+    /// A teacher who has left teaches there no more, even if the timetable names him. One whose rights have not arrived
+    /// yet counts as not having left.
     static let hasNotLeft: SQL = """
         ((select taught.school_id from directory_group taught where taught.id = t.group_id) = any(array(
                 select held.school_id from directory_role held where held.person_id = t.person_id))

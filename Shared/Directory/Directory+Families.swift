@@ -4,8 +4,9 @@ public import Kernel
 public import Postgres
 
 extension Directory {
-    /// The parents of some children, by child, by surname: guardians whom the school has named and who have registered. Adults whom a
-    /// family let in are the family's own business (ID-30).
+    /// Returns each child's registered parents, sorted by surname: the guardians whom the school has named.
+    ///
+    /// Adults whom a family let in are left out, as the family's own business (ID-30).
     public static func registeredParents(
         of children: [UUID], on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [PersonRecord]] {

@@ -3,7 +3,7 @@ public import Foundation
 public import Kernel
 public import Postgres
 
-/// People who learn together.
+/// A teaching group: a whole class, a subgroup, a club or a course.
 public struct GroupRecord: Sendable, Hashable {
     /// The class's identifier where it is a whole class.
     public let id: UUID
@@ -11,9 +11,9 @@ public struct GroupRecord: Sendable, Hashable {
     public let kind: GroupKind
     /// `7Б`, `1 группа`, `Шахматы`.
     public let title: String
-    /// Nil for a whole class, which learns many things.
+    /// The subject taught; nil for a whole class, which has many.
     public let subject: String?
-    /// Where its pupils come from; empty where anybody of the school may come.
+    /// The classes that the group's pupils come from; empty where anybody of the school may join.
     public let classIDs: [UUID]
 }
 
@@ -58,12 +58,12 @@ extension Directory {
         return groups
     }
 
-    /// One group. A class is one, whether Journal has said so yet or not.
+    /// Returns a group by its id. A class counts as a group even before Journal has published it as one.
     public static func group(_ id: UUID, in tx: borrowing Transaction) throws -> GroupRecord? {
         try groups([id], in: tx)[id]
     }
 
-    /// The same of several, by their ids; unknown ones are left out.
+    /// Returns groups by their ids, classes included; unknown ids are left out.
     public static func groups(_ ids: [UUID], in tx: borrowing Transaction) throws -> [UUID: GroupRecord] {
         let recalled = tx.memory(Recalled.self)
         let unknown = recalled.groups.unknown(of: ids)
@@ -76,12 +76,12 @@ extension Directory {
         return groups
     }
 
-    /// The groups of a school that there are now.
+    /// Returns a school's groups that have not ended.
     public static func groups(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [GroupRecord] {
         try groups(ofSchools: [school], in: tx)
     }
 
-    /// The same of several schools, by subject and title.
+    /// Returns these schools' groups that have not ended, sorted by subject and title.
     public static func groups(ofSchools schools: [UUID], in tx: borrowing Transaction) throws -> [GroupRecord] {
         schools.isEmpty ? [] : try groupRows("g.school_id \(schools.matched)", in: tx)
     }
@@ -134,12 +134,12 @@ extension Directory {
             """, in: tx)
     }
 
-    /// Who teaches what on a day to pupils of a class (the whole of it, a part, or it together with another one), or to another group.
+    /// Returns who teaches which subject on a day to a group, or to pupils of a class: whole, in part or merged.
     public static func teachers(ofPlace id: UUID, on day: Day, in tx: borrowing Transaction) throws -> [GroupTeacher] {
         try teachers(ofPlaces: [id], on: day, in: tx)[id] ?? []
     }
 
-    /// The same of several classes or groups, by each; one without teachers is not there.
+    /// Returns the teachers of several classes or groups on a day, by id; one without teachers is left out.
     public static func teachers(ofPlaces ids: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [GroupTeacher]] {
         guard !ids.isEmpty else { return [:] }
         let groups = try groupRows("(g.id \(ids.matched) or g.class_ids && \(ids))", in: tx)
@@ -158,7 +158,7 @@ extension Directory {
         try members(ofGroups: [group], on: day, in: tx)[group] ?? []
     }
 
-    /// The same of several groups, by group; one without members is not there.
+    /// Returns the pupils of several groups on a day, by group and sorted by surname; empty groups are left out.
     public static func members(ofGroups ids: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [ChildRecord]] {
         var groupsOfPupils: [UUID: Set<UUID>] = [:]
         let records = try groups(ids, in: tx).values.sorted { $0.id < $1.id }
@@ -185,7 +185,7 @@ extension Directory {
         return members
     }
 
-    /// Who teaches what to these groups on a day, of those who work at their schools still.
+    /// Returns each group's teachers on a day, without those who have left the group's school.
     public static func teachers(
         of groups: [UUID], on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [GroupTeacher]] {
@@ -215,7 +215,7 @@ extension Directory {
 // MARK: - The class of an old day
 
 extension Directory {
-    /// In which classes a pupil was before, oldest first, each with the first day in the place after it.
+    /// Returns a pupil's former classes, oldest first; `until` is the first day after he left each.
     public static func pastClasses(
         of child: UUID, in tx: borrowing Transaction
     ) throws -> [(schoolID: UUID, classID: UUID, until: Day)] {
@@ -229,7 +229,7 @@ extension Directory {
         }
     }
 
-    /// On the day of a move the new class counts.
+    /// Returns the class that a pupil was in on a day; on the day of a transfer, the new class.
     private static func classID(of pupil: ChildRecord, on day: Day, in tx: borrowing Transaction) throws -> UUID? {
         let past = try pastClasses(of: pupil.id, in: tx).first { day < $0.until }
         return past?.classID ?? (pupil.hasLeft ? nil : pupil.classID)

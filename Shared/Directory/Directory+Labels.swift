@@ -2,18 +2,19 @@ import Foundation
 import Kernel
 
 extension ChildRecord {
-    /// The pupil's label in the list that he was read with, which tells him from namesakes there; his code where his
-    /// name is not known. Families read `name.listed` of other people's children.
+    /// The pupil's name, distinguished from namesakes in the list that he was read with.
+    ///
+    /// It is his pupil code where his name is not known. Families see `name.listed` of other people's children.
     public var listedName: String { name?.listed(with: distinction) ?? pupilCode }
 }
 
 extension PersonRecord {
-    /// The person's label in the list that he was read with, which tells him from namesakes there.
+    /// The person's name, distinguished from namesakes in the list that he was read with.
     public var listedName: String { name.listed(with: distinction) }
 }
 
 extension [ChildRecord] {
-    /// Returns these pupils with what tells the namesakes among them apart.
+    /// Returns these pupils with `distinction` set for the namesakes among them.
     ///
     /// - Parameter byClass: whether only classmates count as namesakes, because the list is shown class by class.
     func labelled(byClass: Bool = false) -> [ChildRecord] {
@@ -33,7 +34,7 @@ extension [ChildRecord] {
 }
 
 extension [PersonRecord] {
-    /// Returns these people with what tells the namesakes among them apart.
+    /// Returns these people with `distinction` set for the namesakes among them.
     func labelled() -> [PersonRecord] {
         guard count > 1 else { return self }
         let labels = NameLabels(map { NameLabels.Person($0.id, $0.name) })

@@ -3,9 +3,11 @@ public import Foundation
 import Kernel
 public import Postgres
 
-/// Numbers in the schools' lists. Each means somebody within one school only.
+/// Roster numbers, by which a school's imported lists identify people. Each is valid within one school only.
 extension Directory {
-    /// Whom the lists of a school name so. Without a school, the numbers that only one person of the installation has.
+    /// Returns the people who have these roster numbers at a school, by number.
+    ///
+    /// Without a school, it finds the numbers that only one person of the installation has.
     public static func people(rosterNumbers: Set<String>, school: UUID? = nil, in tx: borrowing Transaction) throws -> [String: UUID] {
         guard !rosterNumbers.isEmpty else { return [:] }
         guard let school else {
@@ -28,7 +30,9 @@ extension Directory {
         return Dictionary(rows) { first, _ in first }.compactMapValues(\.self)
     }
 
-    /// The better claim to a number comes first. A school's number no longer finds a pupil who has gone to another school.
+    /// Returns everybody who has one of these roster numbers at a school, the best match first.
+    ///
+    /// A school's number no longer finds a pupil who has gone to another school.
     static func owners(
         of numbers: [String], at school: UUID, in tx: borrowing Transaction
     ) throws -> [(number: String, id: UUID, hasEnded: Bool)] {

@@ -1,7 +1,6 @@
 public import Postgres
 
-/// What a service joins with its own tables where one statement must choose: relations with named columns, so that nobody but
-/// Directory knows its tables.
+/// Subqueries with named columns that a service joins with its own tables, so that only Directory knows its tables.
 ///
 ///     "select … from subscription b join \(Directory.pupilsInClasses) p on p.person_id = b.person_id"
 extension Directory {
@@ -23,7 +22,9 @@ extension Directory {
         union all select person_id, school_id from directory_role)
         """
 
-    /// `person_id, school_id, register_id`: pupils who have not left, with who keeps their certificates. Ask by person, or by school.
+    /// `person_id, school_id, register_id`: pupils who have not left, with their register of certificates.
+    ///
+    /// Filter by person or by school.
     public static let pupilsOfRegisters: SQL = """
         (select p.id as person_id, p.school_id, coalesce(s.municipality_id, p.school_id) as register_id
         from directory_pupil p left join directory_school s on s.id = p.school_id where not p.ended)

@@ -41,7 +41,7 @@ extension Directory {
         try classes(ofSchools: [school], in: tx)[school] ?? []
     }
 
-    /// The same of several schools, by school; one without classes is not there.
+    /// Returns several schools' current classes, by school; a school without classes is left out.
     public static func classes(ofSchools schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: [ClassRecord]] {
         guard !schools.isEmpty else { return [:] }
         let all = try classes(where: "school_id \(schools.matched) and not ended", tx.memory(Recalled.self), in: tx)
@@ -52,7 +52,7 @@ extension Directory {
 // MARK: - Schools
 
 extension Directory {
-    /// By name.
+    /// Returns the schools that meet a condition, sorted by name, and caches them for the read.
     private static func schools(where condition: SQL, _ recalled: Recalled, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         try tx.records(
             """
@@ -85,7 +85,7 @@ extension Directory {
         try schools(where: "name = \(name) and not ended and not is_municipality", tx.memory(Recalled.self), in: tx).first
     }
 
-    /// These schools or municipalities by name. When no ids are given, all schools that there are, and no municipality.
+    /// Returns these schools or municipalities, sorted by name; without ids, all current schools and no municipality.
     public static func schools(_ ids: [UUID]? = nil, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         guard let ids = ids?.withoutRepeats.sorted() else {
             return try schools(where: "not ended and not is_municipality", tx.memory(Recalled.self), in: tx)
@@ -106,7 +106,7 @@ extension Directory {
             .compactMap(SchoolZone.init)
     }
 
-    /// The time zone of a school; Moscow's until the school has been heard of.
+    /// Returns a school's time zone; Moscow's until the school's event has arrived.
     public static func zone(of school: UUID, in tx: borrowing Transaction) throws -> SchoolZone {
         let recalled = tx.memory(Recalled.self)
         if let known = recalled.zones[school] { return known }

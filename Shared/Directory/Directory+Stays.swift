@@ -15,7 +15,7 @@ public struct ClassStay: Sendable, Hashable {
 
     public func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
 
-    /// A class that was entered and left on the same day is no stay.
+    /// Whether the stay lasted a day; false for a class that was entered and left on the same day.
     fileprivate var lasted: Bool { until.map(includes) ?? true }
 }
 

@@ -3,8 +3,10 @@ public import Kernel
 public import Postgres
 
 extension Directory {
-    /// The clocks that people live by: of the school where they learn, else of the first child they answer for, else of the school
-    /// where they work. Who belongs to none is not there.
+    /// Returns each person's time zone; people who belong to no school are left out.
+    ///
+    /// It is that of the school where he learns, else of a child whose guardian he is, else of the school where he
+    /// works.
     public static func zones(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: SchoolZone] {
         guard !people.isEmpty else { return [:] }
         let found = try tx.rows(

@@ -3,14 +3,14 @@ public import Foundation
 public import Kernel
 public import Postgres
 
-/// What a viewer may do about the groups of his schools: decided as often as a page needs it, from what was read at once.
+/// A viewer's permissions for the groups of his schools, read once and checked as often as a page needs.
 ///
-/// The same decisions as `Directory.decide` makes one by one.
+/// The decisions are the same as `Directory.decide` makes one by one.
 public struct GroupPowers: Sendable {
     private let entitlement: Entitlement
     private let groups: [UUID: (place: Entitlement.Place, subjects: Set<String>)]
 
-    /// Whether he holds a permission about a group, and what is taught there if it is asked with a subject.
+    /// Returns whether the viewer has a permission for a group, or for one subject in it if `subject` is given.
     public func may(_ permission: Permission, _ group: UUID, teaching subject: String? = nil) -> Bool {
         guard let (place, subjects) = groups[group] else { return false }
         let asked = Entitlement.Place(
@@ -19,12 +19,12 @@ public struct GroupPowers: Sendable {
         return entitlement.decide(permission, about: .group(group, teaching: subject), place: asked) == .allowed
     }
 
-    /// The groups about which he holds a permission, without those that are no more.
+    /// Returns the groups for which the viewer has a permission, without those that have ended.
     public func groups(for permission: Permission) -> [UUID] {
         groups.filter { !$0.value.place.hasLeft && may(permission, $0.key) }.map(\.key)
     }
 
-    /// The schools of these groups.
+    /// Returns the schools of the groups for which the viewer has a permission.
     public func schools(for permission: Permission) -> Set<UUID> {
         Set(groups(for: permission).compactMap { groups[$0]?.place.schoolID })
     }

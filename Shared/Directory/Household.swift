@@ -3,19 +3,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A viewer's rights with his children and some others, their classes and their schools' zones: what a family's page begins with.
+/// What a family's page reads first: the viewer's rights, and his and other named children with their time zones.
 struct Household {
-    /// Without a place.
+    /// The viewer's rights; `place` is nil.
     let own: Known
-    /// Those of his children and of the others who are known here.
+    /// The viewer's children and the other requested pupils, by id; unknown ones are left out.
     private(set) var children: [UUID: ChildRecord] = [:]
-    /// By child.
+    /// The time zone of each child's school, by child.
     private(set) var zones: [UUID: SchoolZone] = [:]
     private(set) var places: [UUID: Entitlement.Place] = [:]
 
-    /// One statement, and none when the read has learned it all already.
+    /// Reads the household in one statement, or in none when the read has cached it all already.
     ///
-    /// - Parameter day: on which it matters whom he teaches; nil where it does not.
+    /// - Parameter day: the day for which to check whom the viewer teaches; nil skips the check.
     init(of viewer: Viewer, and others: Set<UUID> = [], teachingOn day: Day? = nil, in tx: borrowing Transaction) throws {
         let recalled = tx.memory(Recalled.self)
         var isTaught: [UUID: Bool] = [:]

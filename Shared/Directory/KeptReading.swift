@@ -1,12 +1,12 @@
 public import Foundation
 public import Kernel
 
-/// Who asks for the file of whom: somebody for his own, or a parent for that of his child.
+/// A request to export personal data: a person's own, or a child's by his parent.
 public struct KeptReading: Sendable {
-    /// About whom the file is.
+    /// The person whose data is exported.
     public let person: UUID
     public let viewer: Viewer
-    /// The date in the school's zone: grants end.
+    /// Today in the school's zone, to check that delegated access has not expired.
     public let day: Day
 
     public init(of person: UUID, by viewer: Viewer, on day: Day) {
@@ -17,6 +17,6 @@ public struct KeptReading: Sendable {
 
     public var isOwn: Bool { viewer.personID == person }
 
-    /// A pupil asks for his own: what is for his parents alone stays away (D-10).
+    /// Whether a pupil exports his own data; what is for his parents alone is then left out (D-10).
     public var isByPupil: Bool { isOwn && viewer.isPupil }
 }

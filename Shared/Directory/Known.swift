@@ -3,20 +3,20 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A viewer's rights and the place of what he asks about, read in one statement.
+/// A viewer's rights, and the school and class of the subject that he asks about, read in one statement.
 struct Known {
     var rights: Entitlement.Rights?
     var sessionHasEnded = false
     var place: Entitlement.Place?
 
-    /// Without a role it decides nothing whom he teaches.
+    /// Whether the viewer has any role; without one, whom he teaches affects no decision.
     var hasRoles: Bool { rights?.roles.isEmpty == false }
 }
 
 extension Known: Record {
-    /// No statement when the read has learned the rights and the place already.
+    /// Reads the viewer's rights and the subject's place, unless the read has cached both already.
     ///
-    /// - Parameter day: on which it matters who teaches whom; nil where no role reaches its own groups.
+    /// - Parameter day: the day for which to check who teaches whom; nil where no role is limited to its own groups.
     init(of viewer: Viewer, about subject: Subject, groupsOn day: Day? = nil, in tx: borrowing Transaction) throws {
         let recalled = tx.memory(Recalled.self)
         if let known = recalled.own(of: viewer)?.about(subject, asksGroups: day != nil, recalled) {
@@ -46,7 +46,7 @@ extension Known: Record {
         return known
     }
 
-    /// From a row with `rightsColumns`, without a place.
+    /// Reads the rights from a row with `rightsColumns`; `place` stays nil.
     init(rightsIn row: DatabaseRow) throws {
         let isVoid = try row["ended", as: Bool?.self] ?? true
         rights = try row["version", as: Int64?.self].map { version in
@@ -66,8 +66,9 @@ extension Known: Record {
         }
     }
 
-    /// Of the viewer's rights, whose row the statement calls `r`. An empty list comes as null: nearly everybody has one, and it needs no
-    /// decoder.
+    /// Returns the columns of the viewer's rights, for a statement that calls their row `r`.
+    ///
+    /// An empty list comes as null: nearly everybody has one, and it needs no decoder.
     static func rightsColumns(_ viewer: Viewer) -> SQL {
         """
         r.version, r.ended, nullif(r.roles, '[]') as roles, nullif(r.children, '[]') as children,
@@ -75,7 +76,9 @@ extension Known: Record {
         """
     }
 
-    /// The texts are constant, so that each is prepared once per connection.
+    /// Returns the query for a viewer's rights and a subject's place.
+    ///
+    /// Its texts are constant, so that each is prepared once per connection.
     static func statement(_ viewer: Viewer, _ subject: Subject, groupsOn day: Day?) -> SQL {
         let isTaught: SQL = day.flatMap { TaughtBy(viewer.personID, on: $0).condition(for: subject) } ?? "false"
         let known: SQL = "select \(rightsColumns(viewer))"
@@ -118,8 +121,10 @@ struct TaughtBy {
         self.day = day
     }
 
-    /// For a subject whose row the statement calls `p` (pupil), `c` (class) or `g` (group); nil where it has no meaning. It gives
-    /// null until the group of the class has arrived.
+    /// Returns the condition that the person teaches the subject; nil for a subject that cannot be taught.
+    ///
+    /// The statement calls the row `p` (pupil), `c` (class) or `g` (group). The condition gives null until the group of
+    /// the class has arrived.
     func condition(for subject: Subject) -> SQL? {
         switch subject {
         case .child: child
@@ -139,7 +144,7 @@ struct TaughtBy {
         }
     }
 
-    /// For a pupil whose row the statement calls `p`: he is in a group that the person teaches.
+    /// The condition that pupil `p` is in a group that the person teaches.
     var child: SQL {
         """
         case when p.class_id is null or exists (select from directory_group known where known.id = p.class_id) then exists (
@@ -153,7 +158,7 @@ struct TaughtBy {
         """
     }
 
-    /// For a teacher of a group whose row the statement calls `t`.
+    /// The condition that group teacher `t` is the person and teaches on the day.
     var teaches: SQL {
         """
         t.person_id = \(person) and (t.from_on is null or t.from_on <= \(day)) and (t.until_on is null or t.until_on >= \(day))

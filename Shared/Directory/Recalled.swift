@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What one read has learned of Directory so far, by identifier: a page asks for the same child, class and zone in many places.
+/// A cache of Directory's records for one read: a page asks for the same child, class and zone in many places.
 final class Recalled: ReadMemory {
     /// Records by their identifiers, and the identifiers that have none.
     struct Records<Value> {
@@ -12,12 +12,12 @@ final class Recalled: ReadMemory {
 
         func knows(_ id: UUID) -> Bool { asked.index(forKey: id) != nil }
 
-        /// Those about which the database has to be asked.
+        /// Returns the ids that have not been looked up yet, without duplicates.
         func unknown(of ids: [UUID]) -> [UUID] { ids.filter { !knows($0) }.withoutRepeats }
 
         mutating func note(_ value: Value, for id: UUID) { asked[id] = value }
 
-        /// Notes that the database was asked about these: one without a record by now has none.
+        /// Marks these ids as looked up: one without a cached record by now is known not to exist.
         mutating func noteAsked(_ ids: [UUID]) {
             for id in ids where !knows(id) { asked.updateValue(nil, forKey: id) }
         }
@@ -26,7 +26,7 @@ final class Recalled: ReadMemory {
     var children = Records<ChildRecord>()
     var people = Records<PersonRecord>()
     var classes = Records<ClassRecord>()
-    /// Those that Journal has told of and that have not ended.
+    /// The groups that Journal has published and that have not ended.
     var groups = Records<GroupRecord>()
     var schools = Records<(record: SchoolRecord, hasEnded: Bool)>()
     var zones: [UUID: SchoolZone] = [:]
@@ -44,14 +44,15 @@ final class Recalled: ReadMemory {
 }
 
 extension [UUID] {
-    /// Each once, where it stands first.
+    /// The ids without duplicates, in the order of their first occurrence.
     var withoutRepeats: [UUID] {
         guard count > 1 else { return self }
         var met: Set<UUID> = []
         return filter { met.insert($0).inserted }
     }
 
-    /// What follows a column that must be one of these. For a list the server plans anew whenever it is shorter than ten; for a
-    /// single value it keeps its plan.
+    /// The SQL `= id` or `= any(ids)` that follows a column.
+    ///
+    /// For a list the server plans anew whenever it is shorter than ten; for a single value it keeps its plan.
     var matched: SQL { count == 1 ? "= \(self[0])" : "= any(\(self))" }
 }

@@ -33,7 +33,7 @@ public struct SchoolDays: Sendable, Equatable {
         byCalendar(day, for: schoolClass) ?? (day.weekday <= 5)
     }
 
-    /// The same without the fallback: nil for a day that the calendar does not cover.
+    /// Returns whether a class has lessons on a day; nil for a day that the calendar does not cover.
     ///
     /// It covers its terms, the holidays between them, the summer after them, and every day that it names.
     public func byCalendar(_ day: Day, for schoolClass: UUID? = nil) -> Bool? {

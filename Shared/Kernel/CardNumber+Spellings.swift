@@ -17,7 +17,7 @@ extension CardNumber {
         return try store(both.hexadecimal) + store(both.decimal)
     }
 
-    /// Both readings of six or twelve bare digits, of which no custom says whether they are decimal; nil for any other text.
+    /// Returns the decimal and hexadecimal readings of six or twelve bare digits, which may be either; else nil.
     public static func decimalAndHexadecimal(_ text: String) -> (decimal: CardNumber, hexadecimal: CardNumber)? {
         guard text.utf8.count <= 200 else { return nil }
         let letters = latinSpellings(of: text)[0]
@@ -68,6 +68,6 @@ extension CardNumber {
     }
 
     private static let lookAlikes = Dictionary(uniqueKeysWithValues: zip("АВСЕ", "ABCE"))
-    /// What a reader types in the Russian layout, and what it means.
+    /// The Latin character meant by each letter that a card reader types in the Russian layout.
     private static let russianKeys = Dictionary(uniqueKeysWithValues: zip("ФИСВУАЧЖБЮ", "ABCDEFX:,."))
 }

@@ -4,10 +4,10 @@ import Foundation
 ///
 /// Only the plain form is read: nothing in it may be taken for a second address or a header line.
 public struct EmailAddress: Equatable, Sendable {
-    /// As its owner writes it, with the domain in small letters.
+    /// The address as its owner writes it, with the domain in lower case.
     public let text: String
 
-    /// Nil for what is no such address, or has a domain that the DNS cannot hold.
+    /// Parses an address; nil for a text that is none, or whose domain is not valid in the DNS.
     public init?(_ typed: String) {
         let text = typed.trimmingCharacters(in: .whitespacesAndNewlines)
         let parts = text.split(separator: "@", omittingEmptySubsequences: false)

@@ -5,14 +5,14 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
         case five
         /// Passed or not; behaviour also exemplary, satisfactory or unsatisfactory.
         case pass
-        /// So many of so many.
+        /// Points out of a maximum.
         case points(of: Int)
         /// No judgement: released (`осв`) or not assessed (`н/а`).
         case none
     }
 
     public let scale: Scale
-    /// As it stands in a gradebook.
+    /// The mark as it is written in a gradebook.
     public let text: String
     /// The number on its scale; nil where it has none.
     public let number: Int?
@@ -28,7 +28,7 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
     /// The marks that a lesson's work gets today, the best first.
     public static let given: [MarkValue] = ["5", "4", "3", "2"].map { MarkValue(.five, $0, Int($0)) }
 
-    /// One of ``given`` as a teacher types it; `З` is a 3.
+    /// Parses one of ``given`` as a teacher types it; the letter `З` is read as 3.
     public init?(given text: String) {
         guard let read = RussianTyping.read(text, where: { word in Self.given.contains { $0.text == word } }),
             let value = Self.given.first(where: { $0.text == read })
@@ -36,7 +36,7 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
         self = value
     }
 
-    /// A mark of any scale; nil for what is none, several marks (`4/3`) among them.
+    /// Parses a mark of any scale; nil for any other text, including several marks (`4/3`).
     public init?(_ text: String) {
         switch text {
         case "зач", "незач", "обр", "уд", "неуд": self.init(.pass, text)
@@ -72,7 +72,7 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
         return String(kept.map { letters[$0] })
     }
 
-    /// Whether it says that the work has failed. Points say so only when a school turns them into a mark.
+    /// Whether the mark is a failing one. Points never are, until a school turns them into a mark.
     public var isFailing: Bool {
         switch scale {
         case .five: (number ?? 5) <= 2
@@ -81,7 +81,7 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    /// Whether one of the marks in a cell is a failing one; a cell may hold several, as `4/2` or `3, 2`. Of `2→4` the last one speaks.
+    /// Returns whether a cell has a failing mark; it may hold several, as `4/2` or `3, 2`. Of `2→4` the last counts.
     public static func hasFailing(_ cell: String) -> Bool {
         if let one = MarkValue(cell) { return one.isFailing }
         return cell.split(whereSeparator: { "/, ".contains($0) }).contains { part in

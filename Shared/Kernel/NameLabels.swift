@@ -20,7 +20,7 @@ public struct NameLabels: Sendable {
 
     private var distinctions: [UUID: String] = [:]
 
-    /// A person may be given more than once.
+    /// Computes the labels for a list of people, in which a person may occur more than once.
     public init(_ people: [Person]) {
         var met: Set<UUID> = []
         let named = people.filter { !$0.name.surname.isEmpty && met.insert($0.id).inserted }
@@ -32,10 +32,10 @@ public struct NameLabels: Sendable {
         }
     }
 
-    /// Returns what follows a person's given name; nil where nothing has to.
+    /// Returns the text after a person's given name that tells him from namesakes; nil if he has none.
     public func distinction(of id: UUID) -> String? { distinctions[id] }
 
-    /// Returns «Агеев Иван», or «Агеев Иван Романович» where the list has another.
+    /// Returns «Агеев Иван», or «Агеев Иван Романович» where the list has a namesake.
     public func label(of id: UUID, _ name: PersonName) -> String { name.listed(with: distinctions[id]) }
 
     /// - Parameter alike: everybody with this full name, the person included.

@@ -12,7 +12,7 @@ public struct NameOrder: Sendable, Hashable, Comparable {
     /// - Parameter id: decides between people of the same name.
     public init(_ name: PersonName?, id: UUID? = nil) { self.init(text: name?.full, id: id) }
 
-    /// For a name that stands in one piece, surname first.
+    /// Creates the sort key of a full name in one string, surname first.
     public init(text: String?, id: UUID? = nil) {
         letters = text.map(Self.letters)
         self.id = id
@@ -47,12 +47,12 @@ extension NameOrder {
         )
     }()
 
-    /// The letters of one word share a place.
+    /// The Cyrillic letters in sort order; letters with no space between them sort as equal.
     private static let cyrillic = """
         а ӑ ӓ ә ӕ б в г ґ ѓ ғ ҕ д ђ ҙ еёѐ є ӗ ж җ ӂ ӝ з ӟ ѕ иѝ ӣ ӥ і ї й ј к қ ҡ ќ л љ м н ң ҥ њ о ӧ ө п р с ҫ т ћ \
         у ӯ ў ӱ ӳ ү ұ ф х ҳ һ ц ч ӵ ҷ џ ш щ ъ ы ӹ ь э ю я
         """
-    /// The letters of one word count as its first.
+    /// The Latin letters in sort order; an accented letter sorts as the first of its group.
     private static let latin = """
         aàáâãäåāăą b cçćč dďđ eèéêëēėęě f gğģ h iìíîïīį j kķ lļľł m nñńņň oòóôõöøő p q rř sśşšș tţťț uùúûüūůűų v w x \
         yý zźżž

@@ -20,7 +20,7 @@ extension PersonName {
 }
 
 extension Gender {
-    /// What a name says of whoever bears it: by the patronymic, else by the end of the surname, else of the name. Nil where nothing does.
+    /// Infers the gender from the patronymic, else from the surname's ending; nil where neither shows it.
     public init?(of name: PersonName) {
         if let told = name.patronymic.flatMap({ Gender(patronymic: $0) }) {
             self = told
@@ -36,7 +36,7 @@ extension Gender {
         }
     }
 
-    /// What a patronymic says of whoever bears it; nil for none and for what has no Russian or Turkic ending.
+    /// Infers the gender from a patronymic; nil for one without a Russian or Turkic ending.
     public init?(patronymic: String) {
         let word = patronymic.lowercased()
         if let last = word.split(whereSeparator: { $0.isWhitespace || $0 == "-" }).last, let known = Gender.ending(String(last)) {
@@ -50,7 +50,7 @@ extension Gender {
         }
     }
 
-    /// The word that stands behind a father's name instead of an ending.
+    /// Returns the gender shown by a Turkic patronymic's separate last word, such as «оглы»; nil for other words.
     fileprivate static func ending(_ word: String) -> Gender? {
         switch word.lowercased() {
         case "оглы", "оглу", "улы", "уулу", "угли": .male

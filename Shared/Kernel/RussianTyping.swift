@@ -42,10 +42,10 @@ public enum RussianTyping {
         "a": "а", "b": "в", "c": "с", "e": "е", "h": "н", "k": "к", "m": "м", "o": "о", "p": "р", "t": "т", "x": "х", "y": "у", "з": "3",
         "0": "о", "n": "п",
     ]
-    /// What stands on the same key of a Russian keyboard.
+    /// The Russian letter on the same key as each Latin character.
     private static let keys = Dictionary(
         uniqueKeysWithValues: zip("qwertyuiop[]asdfghjkl;'zxcvbnm,.`", "йцукенгшщзхъфывапролджэячсмитьбюё"))
-    /// What sounds the same.
+    /// The Russian letter that sounds like each Latin one.
     private static let sounds: [Character: Character] = [
         "a": "а", "b": "б", "c": "ц", "d": "д", "e": "е", "f": "ф", "g": "г", "h": "х", "i": "и", "k": "к", "l": "л", "m": "м", "n": "н",
         "o": "о", "p": "п", "r": "р", "s": "с", "t": "т", "u": "у", "v": "в", "z": "з",

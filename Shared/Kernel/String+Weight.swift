@@ -5,8 +5,9 @@ extension String {
     /// Whether it contains U+0000, which Postgres cannot store. Bytes are compared, since with an accent it is another `Character`.
     public var hasZero: Bool { utf8.contains(0) }
 
-    /// Whether it has too many bytes for its letters: one of them over ``maximumLetterBytes``, or all together over eight bytes each and 512
-    /// to spare. Where it does not, a limit in letters is a limit in bytes too.
+    /// Whether the text has too many bytes for its letters; if not, a limit in letters is a limit in bytes too.
+    ///
+    /// Too many are over ``maximumLetterBytes`` in one letter, or in all over eight for each letter plus 512.
     public var isOverweight: Bool {
         guard utf8.count > Self.maximumLetterBytes else { return false }
         var letters = 0

@@ -58,7 +58,7 @@ public struct WeekdayName: Sendable {
     /// none.
     public static func number(word: String) -> Int? { numbersByWord[word] }
 
-    /// Returns the number of the day in a text that is meant to be one: by its beginning, or by the digit 1 to 7.
+    /// Returns the number of the weekday that a text names by its first letters, or by the digit 1 to 7.
     public static func number(beginning text: String) -> Int? {
         let word = text.trimmingCharacters(in: .whitespaces).lowercased()
         return all.first { day in

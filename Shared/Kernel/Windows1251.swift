@@ -1,10 +1,10 @@
 /// Text as programs for Windows have written it in Russia, one byte for a letter, and as banks' programs write it to this day.
 public enum Windows1251 {
-    /// Bytes of 80 to BF; those from C0 on are the letters from А to я in their order, and 98 is nothing.
+    /// The characters of bytes 80 to BF; 98 is unassigned. Bytes from C0 on are the letters А to я in order.
     private static let upper: [Unicode.Scalar] = Array(
         "ЂЃ‚ѓ„…†‡€‰Љ‹ЊЌЋЏђ‘’“”•–—\u{0}™љ›њќћџ\u{a0}ЎўЈ¤Ґ¦§Ё©Є«¬\u{ad}®Ї°±Ііґµ¶·ё№є»јЅѕї".unicodeScalars)
 
-    /// Nil when a byte stands for nothing.
+    /// Decodes Windows-1251 bytes; nil when one is unassigned.
     public static func decode(_ bytes: some Collection<UInt8>) -> String? {
         var scalars: String.UnicodeScalarView = .init()
         scalars.reserveCapacity(bytes.count)
@@ -21,7 +21,7 @@ public enum Windows1251 {
         return String(scalars)
     }
 
-    /// Nil when a letter has no byte.
+    /// Encodes a text in Windows-1251; nil when a character has no byte there.
     public static func encode(_ text: String) -> [UInt8]? {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(text.utf8.count)

@@ -52,7 +52,7 @@ public struct WrittenDay: Sendable, Equatable {
             ? try Self.day(parts[2], other, parts[0], lastYear: lastYear) : try Self.day(parts[2], one, parts[1], lastYear: lastYear)
     }
 
-    /// How spreadsheets count days: 1 is the first of January 1900, and 60 a day that never was.
+    /// Returns the day of a spreadsheet's serial date, where 1 is 1 January 1900 and 60 a day that never was.
     public static func day(serial: Int) throws(Refused) -> Day {
         guard (61...73_050).contains(serial) else { throw .unreadable }
         return Day(daysSince1970: serial - 25_569)
@@ -81,7 +81,7 @@ public struct WrittenDay: Sendable, Equatable {
         return words.count == 1 && time.wholeMatch(of: /\d{1,2}:\d\d(:\d\d(\.\d+)?)?z?/) != nil
     }
 
-    /// By its first three letters, as `мая`, `май`, `сент.` and `May` have them.
+    /// Returns a month's number by its first three letters, as in `мая`, `май`, `сент.` and `May`.
     private static func month(_ word: String) -> Int? {
         guard word.count >= 3, word.first?.isLetter == true else { return nil }
         let beginning = String(word.prefix(3))
