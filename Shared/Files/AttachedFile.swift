@@ -9,9 +9,9 @@ public import Web
 /// It has no permission of its own: whoever may read the thing that it is attached to may download it.
 public struct AttachedFile: Sendable, Equatable, Identifiable {
     public let id: UUID
-    /// What it is attached to.
+    /// The message, note or homework that the file is attached to.
     public let thingID: UUID
-    /// As it was typed.
+    /// The file's name as it was uploaded.
     public let name: String
     /// In bytes.
     public let size: Int

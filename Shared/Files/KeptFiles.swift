@@ -5,7 +5,7 @@ public import Postgres
 public import Web
 
 extension AttachedFile {
-    /// The tables, for the schema of a service that takes files.
+    /// The migrations of the files' tables, for a service that accepts files.
     public static let migrations = Migrations("files", in: .module)
 
     /// The rule of export and erasure: a person's files are deleted with him, whatever they are attached to.
@@ -22,9 +22,9 @@ extension AttachedFile {
             }, .deleted)
     }
 
-    /// For the partial `attached` of a page.
+    /// Returns the file's download link, for the partial `attached` of a page.
     ///
-    /// - Parameter address: of the thing; the file is below it.
+    /// - Parameter address: the URL of the thing that the file is attached to; the file's URL is below it.
     public func link(below address: String, for visit: Visit) -> AttachedLink {
         AttachedLink(name, "\(address)/files/\(id.text)", size: visit.format.size(size))
     }

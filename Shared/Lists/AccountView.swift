@@ -1,7 +1,7 @@
 public import Tables
 public import Web
 
-/// What of a file was not used and what was guessed, for the partial `lists/account`: the first few, and the others folded.
+/// The unused and the guessed parts of a file, for the partial `lists/account`: the first few shown, the rest folded.
 public struct AccountView: Encodable, Sendable {
     struct Item: Encodable, Sendable {
         let place: String?
@@ -34,7 +34,7 @@ public struct AccountView: Encodable, Sendable {
 public struct Folded<Item: Encodable & Sendable>: Encodable, Sendable {
     let first: [Item]
     let rest: [Item]
-    /// What opens the rest; nil where there is none.
+    /// The label of the control that unfolds the rest; nil where nothing is folded.
     let opener: String?
 
     public init(_ all: [Item], shown: Int, _ visit: Visit) {

@@ -2,7 +2,7 @@ public import Foundation
 public import Postgres
 public import Tables
 
-/// What a school calls the columns of its lists, where the reader of lists would not know it: said once on a page, and remembered.
+/// A school's own column titles that the importer would not recognize: explained once on a page, then remembered.
 public struct ColumnNames: Sendable {
     /// By the name of a kind of list, what each title means.
     private var said: [String: [String: String]] = [:]
@@ -19,13 +19,13 @@ public struct ColumnNames: Sendable {
         return names
     }
 
-    /// By title, the keys that the school has given to columns of a kind; empty for one that is not needed.
+    /// Returns, by title, the column keys that the school has chosen for a kind of list; an empty key skips a column.
     public func said(of kind: TableKind) -> [String: String] { said[kind.name] ?? [:] }
 
-    /// The kind as this school writes it.
+    /// Returns the kind of table with this school's own column titles added.
     public func callsColumns(of kind: TableKind) -> TableKind { kind.calling(said[kind.name] ?? [:]) }
 
-    /// Remembers what was said of a file's columns, in the place of what was said of them before.
+    /// Stores the user's answer about a file's columns, replacing earlier answers for the same titles.
     func remember(_ answer: ColumnAnswer, of school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             "delete from list_column where school_id = \(school) and kind = \(answer.kind.name) and title = any(\(answer.titles))")
@@ -39,7 +39,7 @@ public struct ColumnNames: Sendable {
     }
 }
 
-/// What somebody has said of a file's columns.
+/// A user's answer about what a file's columns mean.
 struct ColumnAnswer: Sendable {
     /// The kind of table, without the school's own titles for its columns.
     let kind: TableKind

@@ -3,13 +3,13 @@ public import Postgres
 public import Tables
 public import Web
 
-/// The question about a file's columns: what may be answered, and what becomes of the answer.
+/// The step of an import that asks the user what a file's columns mean, and stores the answer.
 public struct ColumnQuestion: Sendable {
     public struct Kind: Sendable {
         public let table: TableKind
-        /// English; the catalogue has the Russian.
+        /// The kind's title in English; the catalogue has the Russian.
         public let title: String
-        /// What its importer is in doubt about in the file at hand.
+        /// The importer's doubts about how to read this file.
         let doubts: [Sentence]
 
         public init(_ table: TableKind, _ title: String, doubts: [Sentence] = []) {
@@ -27,7 +27,7 @@ public struct ColumnQuestion: Sendable {
         let column = Input.line("column-{row}", maximumLength: 100).or("")
     }
 
-    /// For the routes of the question.
+    /// The form's fields, for declaring the question's routes.
     public static let inputs = Fields()
 
     let school: UUID
@@ -44,7 +44,7 @@ public struct ColumnQuestion: Sendable {
         self.names = names
     }
 
-    /// Whether somebody could help: the titles are there, and one of them says nothing to us in any kind of list.
+    /// Returns whether the file has a column title that none of the kinds of list recognizes.
     public func isWorthAsking(about file: TableFile) -> Bool {
         let unknown = kinds.compactMap { kind in
             FileColumns(of: file, as: names.callsColumns(of: kind.table)).map { Set($0.columns.filter { $0.meaning == nil }.map(\.title)) }
@@ -52,9 +52,11 @@ public struct ColumnQuestion: Sendable {
         return unknown.dropFirst().reduce(unknown.first ?? []) { $0.intersection($1) }.isEmpty == false
     }
 
+    /// Returns the page that asks about a file's columns.
+    ///
     /// - Parameters:
-    ///   - address: of the list; the question stands below it.
-    ///   - another: where another file is brought.
+    ///   - address: the upload's URL; the question's page is below it.
+    ///   - another: the URL at which another file is uploaded.
     public func page(
         _ visit: Visit, about file: TableFile, at address: String, another: String, section: String, wrong: FieldErrors = FieldErrors()
     ) async throws -> ColumnsPage {
@@ -84,9 +86,9 @@ public struct ColumnQuestion: Sendable {
             })
     }
 
-    /// Remembers what was answered.
+    /// Validates and stores the user's answer about the columns.
     ///
-    /// - Throws: `FieldErrors` when it makes no list yet.
+    /// - Throws: `FieldErrors` when the file still cannot be read with it.
     public func take(_ visit: Visit, about file: TableFile, _ database: Database) async throws {
         let reader = try await visit.formReader()
         guard let chosen = chosen(reader, file), let found = FileColumns(of: file, as: chosen.table) else { throw Problem.badRequest }
@@ -114,7 +116,7 @@ public struct ColumnQuestion: Sendable {
         try await database.transaction { [school, names] in try names.remember(answer, of: school, in: $0) }
     }
 
-    /// The kind that was chosen, else the one as which the file is read, else the first of which the most is known.
+    /// Returns the kind that the user chose, else the one the file is read as, else the one with most known columns.
     private func chosen(_ reader: FormReader, _ file: TableFile) -> Kind? {
         if reader.has(Self.inputs.kind) { return kinds.first { $0.table.name == reader[Self.inputs.kind] } }
         if let read = kinds.first(where: { $0.table.name == readAs }) { return read }

@@ -12,11 +12,11 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     public let id: UUID
     public let fileName: String
     public let content: Data
-    /// What was chosen beside the file, such as whose register it is; empty where the file says everything itself.
+    /// The option chosen with the file, such as whose register it is; empty where the file needs none.
     public let about: String
     /// The result of loading it; nil while it is only previewed.
     public let outcome: Outcome?
-    /// The account of the file as it came, where only its known columns are kept.
+    /// The unused and guessed cells of the original file, where only its known columns are stored.
     let account: CellAccount?
 
     /// Stores a file for its preview and returns its identifier.

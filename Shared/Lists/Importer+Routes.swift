@@ -11,7 +11,7 @@ public import Web
 extension Importer {
     public func didChooseColumns(of upload: ImportedFile<Outcome>, _ visit: Visit) async throws {}
 
-    /// Declares the routes of all steps. Each but the upload page waits for its reader's turn.
+    /// Declares the routes of all steps. All but the upload page are heavy: they wait for the user's turn.
     public func addRoutes(to book: inout RouteBook) {
         let endpoint = endpoint
         let permission = endpoint.permission

@@ -16,11 +16,11 @@ public struct ListDoor: Sendable {
         public let school: UUID
         public let viewer: Viewer
         public let now: Date
-        /// What was chosen beside the file.
+        /// The option chosen with the file; see ``About``.
         public let about: String
         /// Whether this is the preview, which is rolled back and need not publish events.
         public let isPreview: Bool
-        /// The rows are counted here.
+        /// The counter of processed rows.
         public let done: RowsDone
     }
 
@@ -39,9 +39,9 @@ public struct ListDoor: Sendable {
 
     /// A choice beside the file, for what the list does not say itself: whose register it is, which terminal wrote it.
     public struct About: Sendable {
-        /// English; the catalogue has the Russian.
+        /// The field's label in English; the catalogue has the Russian.
         let label: String
-        /// Said where there is nothing to choose from.
+        /// The message shown where there is nothing to choose from.
         let nothing: String
         /// What it means to choose nothing, where that is allowed. ``Context/about`` is empty then.
         var unchosen: String?
@@ -102,7 +102,7 @@ public struct ListDoor: Sendable {
         }
     }
 
-    /// A page from which one comes here, and its section in the navigation.
+    /// A page that links to this import, and its section in the navigation.
     public struct Home: Sendable {
         let section: String
         let title: String
@@ -119,13 +119,13 @@ public struct ListDoor: Sendable {
     /// `/access/schools/{school}/card-lists`
     let path: String
     let permission: Permission
-    /// The reader is led back to the first of these that is open to him.
+    /// The pages to return to; the user is led back to the first that he may open.
     let homes: [Home]
     let words: Words
     let about: About?
     let kind: TableKind
     let reading: Reading
-    /// A row to begin with, by the titles of its columns; none where programs make the files.
+    /// An example row for the sample file, by column title; empty where programs make the files.
     let example: [(title: String, value: String)]
     /// Runs after the commit of a load, to wake those who wait for changes.
     let afterwards: @Sendable (Database) async -> Void
@@ -170,7 +170,7 @@ public struct ListDoor: Sendable {
         return Home(home.section, home.title, home.address.replacing("{school}", with: try visit.uuid("school").text))
     }
 
-    /// Keeps the known columns of a list that came by another form, for this door's preview.
+    /// Stores the known columns of a list that came by another form, for this endpoint's preview.
     ///
     /// - Returns: the address of the preview.
     public func keep(_ table: Table, _ school: UUID, about: String, for visit: Visit, in transaction: borrowing Transaction) throws

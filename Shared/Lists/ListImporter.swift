@@ -141,7 +141,7 @@ struct ListImporter: TableImporter {
         return try Table(file, as: [question.names.callsColumns(of: door.kind)])
     }
 
-    /// Returns what the list has done, or what it would do if it is not loaded yet.
+    /// Returns the stored result of loading a list, or the result of a dry run if it is not loaded yet.
     private func outcome(of list: ImportedList, _ table: Table, _ visit: Visit) async throws -> ListOutcome {
         if let outcome = list.outcome { return outcome }
         let context = try context(list, visit, isPreview: true, RowsDone())

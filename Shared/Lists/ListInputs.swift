@@ -1,8 +1,8 @@
 import Web
 
-/// The fields of the form that brings a list, in the words of its door.
+/// The fields of the form that uploads a list, labelled with the texts of its ``ListDoor``.
 struct ListInputs: Inputs {
-    /// What the list is about, where its door asks; also a parameter of the page.
+    /// The option chosen with the file, where the endpoint has one; also a query parameter of the page.
     let about: Input<String>?
     let file: Input<FormFile>
 

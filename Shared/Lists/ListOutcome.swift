@@ -1,9 +1,9 @@
 public import Tables
 
-/// What a list has done, or would do.
+/// The result of importing a list, or of its preview.
 public struct ListOutcome: Sendable, Codable, Equatable {
     public struct Count: Sendable, Codable, Equatable {
-        /// English; the catalogue has the Russian.
+        /// The count's label in English; the catalogue has the Russian.
         public let label: String
         public let value: Int
 
@@ -17,7 +17,7 @@ public struct ListOutcome: Sendable, Codable, Equatable {
     public struct BadRow: Sendable, Codable, Equatable {
         public let line: Int
         public let why: Sentence
-        /// Whom or what it is about; a table's row says that itself.
+        /// The person or thing that the row is about; nil takes it from the table's row.
         public let subject: String?
 
         public init(line: Int, why: Sentence, subject: String? = nil) {
@@ -27,7 +27,7 @@ public struct ListOutcome: Sendable, Codable, Equatable {
         }
     }
 
-    /// One thing as it will be stored: its values in the forms in which people write them.
+    /// One record as it will be stored, with its values formatted for display.
     public struct Stored: Sendable, Codable, Equatable {
         public struct Cell: Sendable, Codable, Equatable {
             public let title: String
@@ -42,21 +42,21 @@ public struct ListOutcome: Sendable, Codable, Equatable {
         }
     }
 
-    /// So many of the things that will be stored are shown.
+    /// The maximum number of records that the preview shows.
     public static let shownRows = 200
 
     public let counts: [Count]
-    /// Whether there is anything in it that is not there already.
+    /// Whether the list would change anything; only then can it be loaded.
     public let isNews: Bool
     public let bad: [BadRow]
-    /// What is said of the list as a whole.
+    /// Messages about the list as a whole.
     public let remarks: [Sentence]?
     /// What the importer has not stored or has guessed. The page adds the table's own account.
     public let account: CellAccount?
-    /// What will be stored; nil where that is the table's rows as they were read.
+    /// The records that will be stored; nil where these are the table's rows as they were read.
     public let stored: [Stored]?
 
-    /// - Parameter isNews: only then it can be loaded; a list that is taken whole or not at all is none as long as a row is bad.
+    /// - Parameter isNews: whether the list can be loaded; false for an all-or-nothing list while any row is bad.
     public init(
         _ counts: [Count], isNews: Bool, bad: [BadRow], remarks: [Sentence] = [], account: CellAccount? = nil, stored: [Stored]? = nil
     ) {

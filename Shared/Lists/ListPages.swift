@@ -3,7 +3,7 @@ import Kernel
 import Tables
 public import Web
 
-/// Where a list is brought: one field, and a list to begin with.
+/// The upload page of a list: the file field and a link to a sample file.
 struct ImportListPage: Page {
     static let template = "lists/bring"
 
@@ -12,9 +12,9 @@ struct ImportListPage: Page {
     let back: String
     let backAddress: String
     let action: String
-    /// Whose list it is, where that is asked.
+    /// The field for the option chosen with the file; nil where the endpoint has none.
     let about: Field?
-    /// Said in the place of the form where there is nothing that a list could be about.
+    /// The message shown instead of the form when there is no option to choose.
     let nothing: String?
     let takesFiles: Bool
     /// Whether a file is sent as soon as it is chosen.
@@ -44,7 +44,7 @@ struct ImportListPage: Page {
     }
 }
 
-/// A cell that cannot be used, as its author finds it.
+/// A cell that cannot be imported, with its row and column as the file's author sees them.
 struct BadCell: Sendable {
     let line: Int
     let column: String?
@@ -52,7 +52,9 @@ struct BadCell: Sendable {
     let why: Sentence
     var subject: String?
 
-    /// What the reader of lists says of a cell says more than what its importer makes of it.
+    /// Returns the bad cells of a table's refused and damaged rows.
+    ///
+    /// The table reader's own error for a cell is preferred to the importer's reason, as the more precise.
     static func all(of table: Table, _ bad: [ListOutcome.BadRow]) -> [BadCell] {
         let rows = Dictionary(table.rows.map { ($0.line, $0) }, uniquingKeysWith: { first, _ in first })
         let broken = Dictionary(table.damage.map { ($0.line, $0) }, uniquingKeysWith: { first, _ in first })
@@ -74,10 +76,10 @@ struct BadCell: Sendable {
     }
 }
 
-/// What a list would do, or has done.
+/// The preview of an imported list, or the result of loading it.
 public struct ImportedListPage: Page {
     public static let template = "lists/show"
-    /// So many rows that cannot be loaded are shown; the file has all.
+    /// The maximum number of refused rows on the page; the downloadable file has all.
     static let shownLines = 40
 
     struct Count: Encodable, Sendable {
@@ -94,7 +96,7 @@ public struct ImportedListPage: Page {
         let why: String
     }
 
-    /// Where the page stands among its service's pages.
+    /// The page's navigation section and the URLs that it links to.
     public struct Links: Sendable {
         let section: String
         let back: (title: String, address: String)
@@ -102,9 +104,9 @@ public struct ImportedListPage: Page {
         let action: String
 
         /// - Parameters:
-        ///   - back: with its title in the reader's language.
-        ///   - another: where another file is brought.
-        ///   - action: to which the button that loads the list posts.
+        ///   - back: the page to return to, with its title in the user's language.
+        ///   - another: the URL at which another file is uploaded.
+        ///   - action: the URL to which the button that loads the list posts.
         public init(section: String, back: (title: String, address: String), another: String, action: String) {
             (self.section, self.back, self.another, self.action) = (section, back, another, action)
         }
@@ -116,7 +118,7 @@ public struct ImportedListPage: Page {
     let backAddress: String
     let another: String
     let fileName: String
-    /// Whose it is, where that was asked.
+    /// The title of the option chosen with the file, if there was one.
     let about: String?
     let action: String
     /// Only a table has ``rows``, ``refused`` and ``columns``; they are empty for any other list.
@@ -126,9 +128,9 @@ public struct ImportedListPage: Page {
     private(set) var loading: LoadingNow?
     let liveAddress: String
     let isDone: Bool
-    /// What is to be said of the list as a whole.
+    /// Messages about the list as a whole.
     let remarks: [String]
-    /// What was guessed; ``account`` shows it.
+    /// The guesses made in reading the file; ``account`` shows them.
     let notes: [String]
     let account: AccountView
     let counts: [Count]
@@ -138,7 +140,7 @@ public struct ImportedListPage: Page {
     let badMore: String?
     private(set) var refused = ""
     private(set) var columns = ""
-    /// The first of what will be stored; ``stored`` shows them and folds the others.
+    /// The first records that will be stored; ``stored`` shows them and folds the others.
     let samples: [ListOutcome.Stored]
     let stored: Folded<ListOutcome.Stored>
     let storedMore: String?

@@ -4,11 +4,11 @@ public import Logging
 public import Postgres
 public import Service
 
-/// The tables of lists, for the schema of a service that takes them.
+/// The database tables of uploaded lists, for a service that imports files.
 public enum ListTables {
     public static let migrations = Migrations("lists", in: .module)
 
-    /// Their rule of erasure.
+    /// The rule for erasing personal data from the table of uploads.
     public static let kept = KeptTable(
         "brought_list", about: [], merely: ["brought_by"], .kept("A list that somebody has loaded is deleted after a day."))
 }

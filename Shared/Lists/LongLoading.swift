@@ -14,15 +14,15 @@ public final class RowsDone: Sendable {
     var now: Int { count.withLock { $0 } }
 }
 
-/// Loads a list. A long one goes on without whoever has sent it, and tells him how far it is.
+/// Loads a list. A long load goes on in the background after the request, and stores its progress for the page.
 struct LongLoading: Sendable {
     let database: Database
     let list: UUID
-    /// How many it has.
+    /// The number of rows in the list.
     let rows: Int
-    /// Whose turn it waits for.
+    /// The request in whose user's background turn the work runs; nil runs it at once.
     let visit: Visit?
-    /// How long somebody waits without being told anything.
+    /// How long the request waits for the load before it leaves it to the background.
     var patience: Duration = .seconds(4)
 
     init(_ list: UUID, rows: Int, for visit: Visit?, _ database: Database) {
@@ -32,12 +32,12 @@ struct LongLoading: Sendable {
         self.database = database
     }
 
-    /// Returns when it is loaded, or when that takes longer: then the list's page says the rest.
+    /// Runs the load, and returns when it ends or after `patience`; the list's page then shows its progress.
     ///
     /// - Parameters:
-    ///   - failure: what its page says when it fails later.
-    ///   - work: does it, as a whole or not at all.
-    /// - Throws: what the work throws, where one has waited for it.
+    ///   - failure: returns the message that the page shows for an error after the return.
+    ///   - work: loads the list, as a whole or not at all.
+    /// - Throws: the work's error, if it fails within `patience`.
     func run(
         failure: @escaping @Sendable (any Error) -> String, _ work: @escaping @Sendable (RowsDone) async throws -> Void
     ) async throws {
@@ -91,13 +91,13 @@ struct LongLoading: Sendable {
     }
 }
 
-/// How far a list is that is being loaded: the partial `lists/loading`.
+/// The progress of a list that is being loaded, for the partial `lists/loading`.
 public struct LoadingNow: Encodable, Sendable, Equatable {
     public let words: String
     let rows: Int
     let done: Int
 
-    /// Nil when the list is not being loaded; a process that has died loads nothing.
+    /// Returns a list's progress; nil when it is not being loaded, or the loading process has died.
     static func of(_ list: UUID, for visit: Visit, in transaction: borrowing Transaction) throws -> LoadingNow? {
         let found = try transaction.first(
             """
@@ -108,12 +108,12 @@ public struct LoadingNow: Encodable, Sendable, Equatable {
         return LoadingNow(words: visit.tr("Loading: %@ of %@ rows are done. You may close the page.", done, rows), rows: rows, done: done)
     }
 
-    /// Why nothing came of it the last time; nil when nothing went wrong.
+    /// Returns why the list's last background load failed; nil if it did not.
     static func failure(of list: UUID, in transaction: borrowing Transaction) throws -> String? {
         try transaction.first("select failure from list_loading where list_id = \(list)", as: String?.self) ?? nil
     }
 
-    /// Says it anew until it is over; then the page is loaded again.
+    /// Streams the rendered progress each second until the load ends; then the page reloads.
     static func live(_ list: UUID, for visit: Visit, _ database: Database, _ pages: Pages) -> AsyncStream<ServerEvent> {
         AsyncStream { continuation in
             let task = Task {

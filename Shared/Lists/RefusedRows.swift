@@ -2,7 +2,7 @@ public import Spreadsheet
 public import Tables
 public import Web
 
-/// The rows of a list that did not fit, as a file of the same columns with one more that says why: mended, it is brought again.
+/// A list's refused rows as a file to correct and import again: the same columns, and one more with the reason.
 public enum RefusedRows {
     /// - Parameter why: by the number of a row, in the reader's language.
     public static func sheet(of tables: [Table], _ why: [Int: [String]], fileName: String, _ visit: Visit) -> Spreadsheet {
@@ -27,6 +27,6 @@ public enum RefusedRows {
 }
 
 extension Visit {
-    /// A sentence of the reader of lists, in the reader's language.
+    /// Returns a message of the table reader in the user's language.
     public func tr(_ sentence: Sentence) -> String { sentence.filled(tr(sentence.text)) }
 }

@@ -3,9 +3,9 @@ import Foundation
 import Postgres
 public import Web
 
-/// How the loading of a table in the background stands. Both fields are nil before it and after its success.
+/// The state of a table's background load. Both fields are nil before it and after its success.
 public struct ImportProgress: Sendable {
-    /// How far it is, while it runs.
+    /// The progress, while the load runs.
     public var loading: LoadingNow?
     /// Why the last attempt failed.
     public var failure: String?

@@ -3,13 +3,13 @@ import Spreadsheet
 public import Web
 
 extension Paper {
-    /// The two files that a paper is given as; the raw value is the ending of their names and addresses.
+    /// The file formats of a paper; the raw value is the extension in file names and URLs.
     public enum File: String, Sendable, CaseIterable {
         case pdf, xlsx
 
         public var mediaType: String { self == .pdf ? "application/pdf" : Spreadsheet.type }
 
-        /// Bytes that were made before, to be saved as `name` with this ending.
+        /// Returns ready bytes as a download called `name` with this extension.
         public func answer(_ bytes: Data, name: String) -> Answer { .download(bytes, name: "\(name).\(rawValue)", type: mediaType) }
     }
 
@@ -21,7 +21,7 @@ extension Paper {
         }
     }
 
-    /// The file, named by the paper's title and period.
+    /// Returns the paper as a download, named by its title and period.
     public func answer(_ file: File, _ visit: Visit) async throws -> Answer {
         file.answer(try await bytes(file, visit), name: "\(title), \(period)".replacing("/", with: "-"))
     }

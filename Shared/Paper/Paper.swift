@@ -1,15 +1,16 @@
 public import Kernel
 public import Spreadsheet
 
-/// What a school prints and signs, said once: the PDF and the XLSX are both made from it.
+/// A document that a school prints and signs, described once: the PDF and the XLSX are both made from it.
 ///
-/// Every sheet of the PDF carries the school, the title, the period, the day, its number and the signature lines of its part.
+/// Every sheet of the PDF carries the school, the title, the period, the day, its number and the signature lines of its
+/// part.
 public struct Paper: Sendable, Equatable {
     public let title: String
     public let school: String
-    /// With its year: «2 четверть 2026/2027», «октябрь 2026».
+    /// The period covered, with its year: «2 четверть 2026/2027», «октябрь 2026».
     public let period: String
-    /// The day whose state it shows.
+    /// The day as of which the paper's data is shown.
     public let asOf: Day
     /// A book begins with its contents, and ends with a sheet that counts its sheets and has room for signature and seal.
     public let binding: Binding
@@ -29,16 +30,16 @@ public struct Paper: Sendable, Equatable {
         case book(certifiedBy: Signature)
     }
 
-    /// Begins on a new sheet of A4, and takes as many as it needs.
+    /// A section of a paper, which begins on a new sheet of A4 and takes as many as it needs.
     public struct Part: Sendable, Equatable {
-        /// Stands on each of its sheets: «7Б», «Алгебра · Иванова А. П. · 1 четверть». May be empty.
+        /// The title on each of the part's sheets: «7Б», «Алгебра · Иванова А. П. · 1 четверть». May be empty.
         public let title: String
         /// Its line in a book's contents; `nil` for a part that continues the one before.
         public let entry: String?
         public let orientation: Orientation
         public let side: Side
         public let blocks: [Block]
-        /// At the foot of each of its sheets.
+        /// The signature lines at the foot of each of the part's sheets.
         public let signatures: [Signature]
 
         public init(
@@ -72,7 +73,7 @@ public struct Paper: Sendable, Equatable {
         case text(String)
         /// What must not be overlooked: «The period is not over».
         case notice(String)
-        /// What is said, and its value.
+        /// A label and its value.
         case fact(String, TableCell)
         case table(DataTable)
     }
@@ -80,7 +81,7 @@ public struct Paper: Sendable, Equatable {
     public struct Signature: Sendable, Equatable {
         /// «Директор».
         public let role: String
-        /// Empty where it is written by hand.
+        /// The signer's name; empty where it is written by hand.
         public let name: String
 
         public init(_ role: String, name: String = "") {

@@ -2,7 +2,7 @@ import Kernel
 import Spreadsheet
 import Web
 
-/// What a paper says by itself, and how it writes values.
+/// The fixed texts of a paper and the formatting of its values, in the user's language.
 struct PaperWords: Sendable {
     let visit: Visit
 

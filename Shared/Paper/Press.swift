@@ -8,7 +8,7 @@ actor Press {
     static let shared: Press = Press()
 
     private let executor: QueueExecutor = QueueExecutor(label: "paper")
-    /// Finding the fonts takes longer than a sheet, so they are kept.
+    /// The font map, cached because finding the fonts takes longer than drawing a sheet.
     private lazy var fonts: UnsafeMutablePointer<PangoFontMap> = pango_cairo_font_map_new()
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }

@@ -7,15 +7,15 @@ struct Sheet {
     enum Drawing {
         /// One line, by its top left corner; a turned one by the corner where it begins, at the bottom left.
         case text(String, Font, x: Double, y: Double, isTurned: Bool = false)
-        /// Around a cell; without height, a rule.
+        /// A cell's border; with zero height, a horizontal rule.
         case frame(Box)
         case shade(Box)
     }
 
-    /// The sides leave room for holes and stitching.
+    /// The left and right margin, which leaves room for holes and stitching.
     static let side: Double = 42
     static let top: Double = 30
-    /// The page number stands in it.
+    /// The bottom margin, which holds the page number.
     static let bottom: Double = 40
 
     let width: Double

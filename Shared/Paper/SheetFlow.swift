@@ -6,9 +6,9 @@ struct SheetFlow {
     let words: PaperWords
     private(set) var done: [Sheet] = []
     var sheet: Sheet
-    /// Where the next thing goes.
+    /// The vertical position of the next block on the current sheet.
     var y: Double
-    /// With head and signatures, and nothing between them.
+    /// A blank sheet with only the part's header and signature lines.
     private let empty: Sheet
     private let top: Double
     private let bottom: Double
@@ -25,7 +25,7 @@ struct SheetFlow {
     var room: Double { bottom - y }
     var roomOfEmptySheet: Double { bottom - top }
 
-    /// Goes to a new sheet, unless there is that much room or this one is new.
+    /// Starts a new sheet if less than `height` is left on this one, unless it is still empty.
     mutating func need(_ height: Double) {
         if room < height, y > top { turn() }
     }
@@ -75,7 +75,7 @@ private struct SheetForm {
     var sheet: Sheet
     let type: Typesetter
 
-    /// Gives the height at which the contents begin.
+    /// Draws the sheet's header, and returns the y at which the contents begin.
     mutating func head(of part: Paper.Part, in paper: Paper, _ words: PaperWords) -> Double {
         let small = Font(size: 9)
         let large = Font(size: 12, isBold: true)
@@ -89,7 +89,7 @@ private struct SheetForm {
         return y + 11
     }
 
-    /// Gives the height at which the contents end.
+    /// Draws the signature lines, and returns the y at which the contents must end.
     mutating func foot(_ signatures: [Paper.Signature]) -> Double {
         let font = Font(size: 9)
         let inRow = min(max(signatures.count, 2), sheet.width > sheet.height ? 4 : 3)
@@ -112,7 +112,7 @@ private struct SheetForm {
         return y
     }
 
-    /// What stands on every sheet must leave room for the rest.
+    /// Wraps a text and cuts it to four lines, so that header and footer leave room for the contents.
     private func short(_ text: String, _ font: Font, within width: Double) -> [String] {
         let lines = type.lines(of: text, font, within: width)
         return lines.count <= 4 ? lines : lines.prefix(3) + ["…"]

@@ -4,14 +4,14 @@ import Spreadsheet
 struct TableFit {
     /// Between a cell's frame and its text.
     static let padding: Double = 2.5
-    /// Behind a number that words follow, so that the two do not read as one.
+    /// The extra space after a number that a text column follows, so that the two do not read as one.
     private static let gapBeforeWords: Double = 3.5
     /// How far a turned title may reach up before it wraps.
     static let turnedLength: Double = 92
     static let fontSizes: [Double] = [9, 8, 7]
 
     private struct Need {
-        /// Without wrapping a cell.
+        /// The column's width with no cell wrapped.
         let full: Double
         let least: Double
         let isText: Bool
@@ -62,7 +62,7 @@ struct TableFit {
         columns[place].kind == .figure && place + 1 < columns.count && columns[place + 1].kind == .text ? gapBeforeWords : 0
     }
 
-    /// The places of the columns that stand together on a sheet.
+    /// Splits the column indices into bands that each fit a sheet's width, repeating the first columns in each.
     private static func split(_ needs: [Need], repeating: Int, within width: Double) -> [[Int]] {
         func taken(_ places: [Int]) -> Double { places.reduce(0) { $0 + needs[$1].least } }
         var repeated = Array(needs.indices.prefix(max(repeating, 0)))
@@ -75,7 +75,7 @@ struct TableFit {
         return bands
     }
 
-    /// Where there is more than enough, text takes it; among many narrow columns, these do.
+    /// Returns the columns' widths, which fill `width`; a text column gets four times another's share of spare room.
     private static func share(_ width: Double, among needs: [Need]) -> [Double] {
         let full = needs.reduce(0) { $0 + $1.full }
         let least = needs.reduce(0) { $0 + $1.least }

@@ -36,10 +36,10 @@ final class Typesetter {
         g_object_unref(UnsafeMutableRawPointer(context))
     }
 
-    /// Of its longest line, if it is not wrapped.
+    /// Returns the width of a text's longest line, without wrapping.
     func width(of text: String, _ font: Font) -> Double { text.isEmpty ? 0 : shaped(text, font).width }
 
-    /// Breaks between words, and inside a word that is too long.
+    /// Wraps a text to a width, breaking between words and inside a word that is too long.
     func lines(of text: String, _ font: Font, within width: Double) -> [String] {
         guard !text.isEmpty else { return [] }
         if self.width(of: text, font) <= width + 0.01, pango_layout_get_line_count(layout(of: text, font)) == 1 { return [text] }
@@ -90,7 +90,7 @@ final class Typesetter {
         return description
     }
 
-    /// Control signs are spaces, but for the ends of lines; noncharacters, which a PDF cannot hold, are too.
+    /// Replaces with spaces the control characters other than line ends, and noncharacters, which a PDF cannot hold.
     static func printable(_ text: String) -> String {
         func isUnfit(_ sign: Unicode.Scalar) -> Bool {
             (sign.value < 32 && sign != "\n" && sign != "\r") || (sign.value >= 0xFDD0 && sign.properties.isNoncharacterCodePoint)

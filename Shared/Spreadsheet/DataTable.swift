@@ -15,7 +15,9 @@ public struct DataTable: Sendable, Equatable {
     }
 }
 
-/// Kept copies of reports store columns as JSON, so a new field is optional and none is renamed.
+/// A column of a ``DataTable``.
+///
+/// Stored reports hold columns as JSON, so a new field must be optional and none may be renamed.
 public struct TableColumn: Codable, Sendable, Equatable {
     /// Aligns every cell of the column, whether it holds a number or a word.
     public enum Kind: String, Codable, Sendable {
@@ -29,11 +31,11 @@ public struct TableColumn: Codable, Sendable, Equatable {
 
     public let title: String
     public let kind: Kind
-    /// Neighbours of one group have it as a common title above their own.
+    /// A common title shown above this column and its neighbours with the same group.
     public let group: String?
     /// The title reads from bottom to top, so that the column can be narrow.
     public let isTurned: Bool
-    /// In an XLSX, in characters; nil fits the column to its cells.
+    /// The width in an XLSX, in characters; nil fits the column to its cells.
     public let width: Double?
 
     public init(

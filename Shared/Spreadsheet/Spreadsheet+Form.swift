@@ -1,7 +1,7 @@
 import CXLSXWriter
 
 extension Spreadsheet {
-    /// Makes a sheet whose cells stand where somebody else's form wants them.
+    /// Makes a sheet with cells at the fixed positions that an external form prescribes.
     ///
     /// - Parameters:
     ///   - widths: of all the form's columns, in characters.

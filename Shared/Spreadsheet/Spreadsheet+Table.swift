@@ -24,7 +24,7 @@ extension Spreadsheet {
         self.init(name: name, cells: cells, widths: table.columns.indices.map(table.width), titleRow: titleRow)
     }
 
-    /// Facts do not wrap: their column may be narrow, and the cells beside it are free.
+    /// Returns the cells of labelled values. They do not wrap: the column may be narrow, and its neighbour is free.
     private static func cells(of facts: [(String, TableCell)], from first: Int) -> [Cell] {
         facts.enumerated().flatMap { place, fact -> [Cell] in
             [
@@ -34,7 +34,7 @@ extension Spreadsheet {
         }
     }
 
-    /// A heading does not wrap either, so that it runs on over the empty cells of its row.
+    /// Returns the cells of a table row. A heading does not wrap, so that it runs on over its row's empty cells.
     private static func cells(of row: TableRow, at number: Int, _ columns: [TableColumn]) -> [Cell] {
         let isHeading = row.kind == .heading
         return (0..<max(columns.count, row.cells.count)).map { place in
@@ -59,7 +59,7 @@ extension Spreadsheet.Value {
 }
 
 extension TableColumn {
-    /// A sheet has one row of titles, so the group's stands before the column's own.
+    /// The group's title followed by the column's own, since a sheet has one row of titles.
     fileprivate var fullTitle: String { [group, title].compactMap(\.self).joined(separator: ": ") }
 }
 

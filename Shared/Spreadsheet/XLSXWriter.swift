@@ -15,7 +15,7 @@ struct XLSXWriter {
     private let book: UnsafeMutablePointer<lxw_workbook>
     private var formats: [Look: Format] = [:]
 
-    /// The library writes to a path only: the file lives in the temporary folder until it is read.
+    /// Returns the XLSX of these sheets, by way of a temporary file: the library writes only to a path.
     static func bytes(of sheets: [Spreadsheet]) throws -> Data {
         let path = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).xlsx").path
         defer { try? FileManager.default.removeItem(atPath: path) }
@@ -69,7 +69,7 @@ struct XLSXWriter {
         }
     }
 
-    /// Returns nil for plain text, so that an empty one makes no cell.
+    /// Returns the cached cell format for a look; nil for plain text, so that an empty text makes no cell.
     private mutating func format(for look: Look) -> Format? {
         let style = look.style
         guard style != Spreadsheet.Style() || look.numberFormat != nil else { return nil }
@@ -97,7 +97,7 @@ struct XLSXWriter {
 }
 
 extension Spreadsheet.Value {
-    /// Files hold the English signs; whoever opens one sees those of his country.
+    /// The Excel number format, in English notation; whoever opens the file sees his country's separators.
     fileprivate var numberFormat: String? {
         switch self {
         case .text: nil

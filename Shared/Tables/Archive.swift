@@ -4,14 +4,14 @@ public import Foundation
 /// The parts of a ZIP archive, such as an office file, unpacked piece by piece and never beyond a limit.
 public final class Archive {
     private let archive: OpaquePointer
-    /// libzip reads from it as long as the archive is open.
+    /// A copy of the archive's bytes, which libzip reads as long as the archive is open.
     private let bytes: UnsafeMutableRawPointer
     private var left: Int
     let budget: TableBudget
-    /// A part is looked for among all of them.
+    /// The maximum number of entries, since finding one searches them all.
     private static let maximumEntries = 10_000
 
-    /// Nil when the bytes are no archive.
+    /// Opens a ZIP in memory; nil when the bytes are no archive.
     public init?(_ data: Data, within budget: TableBudget = .command) {
         let bytes = UnsafeMutableRawPointer.allocate(byteCount: max(1, data.count), alignment: 1)
         data.copyBytes(to: UnsafeMutableRawBufferPointer(start: bytes, count: data.count))
@@ -57,15 +57,15 @@ public final class Archive {
         return isThere ? content : nil
     }
 
-    /// Some programs for Windows write the names of parts with backslashes.
+    /// Returns an entry's index, negative if it is absent. It also tries the backslashes of some Windows programs.
     private func index(of name: String) -> Int64 {
         let index = zip_name_locate(archive, name, UInt32(ZIP_FL_NOCASE))
         return index >= 0 ? index : zip_name_locate(archive, name.replacing("/", with: "\\"), UInt32(ZIP_FL_NOCASE))
     }
 
-    /// Hands a part on in pieces.
+    /// Unpacks an entry and passes it to `take` in chunks.
     ///
-    /// - Returns: whether there is such a part.
+    /// - Returns: whether the entry exists.
     func read(_ name: String, _ take: (UnsafeRawBufferPointer) throws(FileRefused) -> Void) throws(FileRefused) -> Bool {
         guard zip_get_num_entries(archive, 0) <= Self.maximumEntries else { throw TableLimits.tooComplex }
         let index = index(of: name)

@@ -2,7 +2,7 @@ public import Foundation
 
 /// A table as text in UTF-8, with the quoting and the line ends of RFC 4180. What a spreadsheet would run as a formula gets an apostrophe.
 public struct CSV: Sendable {
-    /// Who reads it.
+    /// The CSV dialect, chosen by who reads the file.
     public enum Form: Sendable {
         /// People, in a Russian spreadsheet: with the byte order mark and semicolons.
         case spreadsheet
@@ -58,7 +58,7 @@ public struct CSV: Sendable {
         }
     }
 
-    /// A sign alone and a negative number are none.
+    /// Returns whether a spreadsheet would run a cell as a formula; a lone sign and a negative number are safe.
     private static func looksLikeFormula(_ cell: String) -> Bool {
         let text = cell.utf8.drop { $0 <= 0x20 }
         guard let first = text.first, "=+-@".utf8.contains(first), !text.dropFirst().isEmpty else { return false }

@@ -1,4 +1,6 @@
-/// What a file has that was not used, with the reason, and what was guessed. Pages show it; commands print ``lines``.
+/// A report of the parts of a file that were not used, with reasons, and of the guesses made in reading it.
+///
+/// Pages show it; commands print ``lines``.
 public struct CellAccount: Sendable, Codable, Equatable {
     /// A sheet, a column, a row or a cell that was not used.
     public struct Entry: Sendable, Codable, Hashable {
@@ -20,25 +22,25 @@ public struct CellAccount: Sendable, Codable, Equatable {
 
     public var isEmpty: Bool { unused.isEmpty && guesses.isEmpty }
 
-    /// In English, as a command prints it.
+    /// The report's lines in English, as a command prints them.
     public var lines: [String] {
         unused.map { "not used: \($0.place)\($0.excerpt.isEmpty ? "" : " (\($0.excerpt))"): \($0.why)" } + guesses.map { "note: \($0)" }
             + (more > 0 ? ["not used or guessed: \(more) more"] : [])
     }
 
-    /// The same without what the cells say, for whoever may not keep that.
+    /// The report without the cells' contents, for importers that may not store them.
     public var withoutExcerpts: CellAccount {
         var bare = self
         bare.unused = unused.map { Entry(place: $0.place, excerpt: "", why: $0.why) }
         return bare
     }
 
-    /// Says how something was understood that the file does not say outright. The same is said once.
+    /// Records a guess about how the file was meant; a repeated one is recorded once.
     public mutating func guess(_ sentence: Sentence) {
         if guesses.count >= Self.limit { more += 1 } else if !guesses.contains(sentence) { guesses.append(sentence) }
     }
 
-    /// Names anything that is not used; nothing where all of its cells are empty.
+    /// Records a part of the file as unused, unless all of its cells are empty.
     public mutating func skip(_ place: Sentence, cells: some Sequence<String>, why: Sentence) {
         let excerpt = Self.excerpt(cells)
         guard !excerpt.isEmpty else { return }
@@ -63,7 +65,7 @@ public struct CellAccount: Sendable, Codable, Equatable {
         skip(sheet.isEmpty ? Sentence("Row %@", "\(row)") : Sentence("Sheet «%@», row %@", sheet, "\(row)"), cells: cells, why: why)
     }
 
-    /// Names, row by row, all filled cells of a sheet but those that its reader has used. Any cell of a merged range stands for the range.
+    /// Records as unused, row by row, a sheet's filled cells outside `used`. Any cell of a merged range stands for it.
     public mutating func skipRest(of sheet: Sheet, used: Set<Sheet.Place>, why: Sentence) {
         var used = used
         for merge in sheet.merges {

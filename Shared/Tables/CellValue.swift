@@ -1,7 +1,7 @@
 import Foundation
 import Kernel
 
-/// What stands in a column, and how the many ways of writing it become one.
+/// The type of a column's values, which normalizes the many ways of writing them.
 public enum CellValue: Sendable {
     /// Anything, kept as it is.
     case text
@@ -9,17 +9,17 @@ public enum CellValue: Sendable {
     case line
     /// Surname, name and patronymic in one cell.
     case fullName
-    /// Comes out as `2013-05-14`.
+    /// A date, normalized to `2013-05-14`.
     case day
-    /// Comes out as `7Б`.
+    /// A class's name, normalized to `7Б`.
     case className
     /// The grades that something is made for, `7` or `7-9`, as written. A title or the name of a sheet may say them: «7 класс».
     case grades
     /// An hour by the clock; comes out as `08:30`.
     case time
-    /// From when to when, `8.30–9.15`; gives the one and the other.
+    /// A time range, `8.30–9.15`, which gives a start and an end.
     case hours
-    /// A number that names somebody: its digits are signs and count nothing.
+    /// An identifying number, whose digits are text and not a quantity.
     case number
     /// A quantity or a sum; comes out as `1250.00`.
     case decimal
@@ -71,7 +71,7 @@ public enum CellValue: Sendable {
         }
     }
 
-    /// `8:30`, `8.30`, `8-30`, `08:30:00`, and the part of a day that is left of an hour where a spreadsheet has lost its format.
+    /// Parses `8:30`, `8.30`, `8-30`, `08:30:00`, or a spreadsheet's unformatted time, a fraction of a day.
     private static func time(_ written: String) -> TimeOfDay? {
         if let time = TimeOfDay(written.replacing("-", with: ":")) { return time }
         guard written.wholeMatch(of: /0[.,]\d{3,}/) != nil, let part = Double(written.replacing(",", with: ".")) else { return nil }
@@ -106,7 +106,7 @@ public enum CellValue: Sendable {
     private static let countUnits: Set<String> = [
         "шт", "штук", "штуки", "экз", "экземпляр", "экземпляра", "экземпляров", "чел", "балл", "балла", "баллов",
     ]
-    /// Only such that leave a number as lists mean it: kilograms and kilojoules would be another number.
+    /// The units that may be dropped after a number; not kilograms or kilojoules, which would change its scale.
     static let units = countUnits.union([
         "₽", "р", "руб", "рубль", "рубля", "рублей", "ккал", "kcal", "г", "гр", "грамм", "граммов", "g", "мл",
     ])
@@ -125,7 +125,7 @@ public enum CellValue: Sendable {
         return value.prefix(10).split(separator: "-").reversed().joined(separator: ".") + value.dropFirst(10)
     }
 
-    /// Blanks between thousands, the unit and the comma go; what is no number stays as it is.
+    /// Normalizes a number: drops spaces and the unit, and makes a decimal comma a point. Other texts are unchanged.
     private static func decimal(_ written: String) -> String {
         var bare = written.filter { !$0.isWhitespace }
         if let (number, unit) = counted(bare), units.contains(unit) { bare = number }

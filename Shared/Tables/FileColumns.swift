@@ -1,19 +1,19 @@
-/// The columns of a file as its author calls them, for somebody who says what stands in them.
+/// A file's columns under its author's titles, for the page on which a user says what they mean.
 public struct FileColumns: Sendable, Equatable {
     public struct Column: Sendable, Equatable {
         public let title: String
-        /// What stands below it first.
+        /// The first values in the column.
         public let examples: [String]
-        /// The key of what it was taken for; nil when that is not known.
+        /// The key of the field that the column was matched to; nil when there is none.
         public let meaning: String?
     }
 
-    /// Those that have a title, each title once.
+    /// The columns that have a title, each title once.
     public let columns: [Column]
-    /// What a list of this kind needs and this one has not, as people call it.
+    /// The titles of the required columns that the file lacks.
     public let missing: [String]
 
-    /// What could be read in two ways.
+    /// The ambiguous matches of columns to fields.
     public let doubts: [Table.Doubt]
 
     /// - Returns: nil when no row can be the one with the titles.
@@ -49,15 +49,15 @@ public struct FileColumns: Sendable, Equatable {
 }
 
 extension TableKind {
-    /// What is missing where these columns are there, as people call it.
+    /// Returns the titles of the required columns that are missing when the columns with these keys are present.
     public func missing(_ keys: Set<String>) -> [String] {
         let given = Set(columns.filter { keys.contains($0.key) }.flatMap(\.gives))
         return columns.filter { $0.isRequired && !keys.contains($0.key) && !given.contains($0.key) }.map(\.title)
     }
 
-    /// The same kind for somebody who calls its columns otherwise.
+    /// Returns this kind with a school's own column titles added.
     ///
-    /// - Parameter names: by the title of a column, the key of what stands in it; empty for what is none of the list's.
+    /// - Parameter names: the column key for each title; an empty key skips the column.
     public func calling(_ names: [String: String]) -> TableKind {
         var kind = self
         for (title, key) in names.sorted(by: { $0.key < $1.key }) { kind.said[HeaderName(title)] = key }

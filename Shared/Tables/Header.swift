@@ -2,9 +2,9 @@ import Kernel
 
 /// One or two rows of a sheet, read as the titles of its columns.
 struct Header {
-    /// Whose columns they are, where a list has a child and its parents in one row.
+    /// The person whom a column describes, where a list has a child and its parents in one row.
     struct Person {
-        /// As titles say it: «ФИО матери».
+        /// The person's word in the genitive, as titles have it: «ФИО матери».
         let genitive: String
         let isParent: Bool
 
@@ -22,7 +22,7 @@ struct Header {
 
         private init(_ genitive: String, isParent: Bool) { (self.genitive, self.isParent) = (genitive, isParent) }
 
-        /// «Мать», «Сведения об отце», «Родитель 2», whose number is kept.
+        /// Finds the person that a title names: «Мать», «Сведения об отце», or «Родитель 2», whose number is kept.
         init?(namedIn title: String) {
             let words = ClassTitle.words(title.prefix(200).lowercased())
             let named = words.compactMap { Self.all[$0] }
@@ -35,9 +35,9 @@ struct Header {
     /// The ways to read one title.
     struct Readings {
         let whole: HeaderName
-        /// With the person in brackets as titles say it: «ФИО (мать)» is «ФИО матери».
+        /// The title with its bracketed person in the genitive: «ФИО (мать)» is «ФИО матери».
         let ofPerson: HeaderName?
-        /// Without what stands in brackets, «Дата рождения (дд.мм.гггг)», or without a unit, «Цена, руб.».
+        /// The title without its brackets, «Дата рождения (дд.мм.гггг)», or without its unit, «Цена, руб.».
         let bare: [HeaderName]
         let isParents: Bool
 
@@ -54,9 +54,9 @@ struct Header {
         }
     }
 
-    /// Where it stands in the rows of its sheet.
+    /// The indices of the header's rows in its sheet.
     let rows: Range<Int>
-    /// No two are the same.
+    /// The columns' titles, made distinct where the file repeats one.
     let titles: [String]
     let readings: [Readings]
     /// Whether merged cells or the words of the upper row show that both rows are the header.
@@ -137,7 +137,7 @@ struct Header {
 
     private static func isUnit(_ text: String) -> Bool { CellValue.units.contains(text.lowercased().filter { $0.isLetter || $0 == "₽" }) }
 
-    /// A number or a day is no title: it belongs to a row of the list.
+    /// Returns whether a cell is a number, a date or a class, and so belongs to a data row and not to a header.
     static func isValue(_ cell: String) -> Bool {
         guard cell.contains(where: \.isNumber) else { return false }
         if case (_, nil) = CellValue.day.read(cell) { return true }

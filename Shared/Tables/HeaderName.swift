@@ -2,7 +2,7 @@ import Kernel
 
 /// The name of a column, however it was written: case, blanks, ё, hyphens, points and the order of words do not matter.
 struct HeaderName: Hashable, Sendable {
-    /// Its words in order, in bytes: a header is looked for among many names, and Russian letters are slow to compare.
+    /// The name's sorted words as bytes: a header is looked for among many names, and Russian letters compare slowly.
     private let key: [UInt8]
 
     init(_ text: String) {

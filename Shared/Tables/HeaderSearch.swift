@@ -4,7 +4,7 @@ import Kernel
 struct HeaderSearch {
     /// How far down a header is looked for.
     static let depth = 20
-    /// So many cells of all sheets together are tried as titles.
+    /// The maximum number of cells, in all sheets together, that are tried as titles.
     private static let maximumTitles = 100_000
 
     static func canSearch(_ sheets: [Sheet]) -> Bool {
@@ -15,10 +15,10 @@ struct HeaderSearch {
         let sheet: Int
         let header: Header
         let kind: TableKind
-        /// By the key of a column, where it stands.
+        /// The index of each column, by its key.
         let places: [String: Int]
         let missing: [TableKind.Column]
-        /// Whether a column says that it is another list.
+        /// Whether the header has a column that marks the file as another kind of list.
         let isForeign: Bool
         /// The class that is named above the header or by the sheet, and the index of the row that names it.
         private(set) var schoolClass: (name: ClassName, row: Int?)?
@@ -71,7 +71,7 @@ struct HeaderSearch {
         return only
     }
 
-    /// What is said when no row is a header: which list it nearly is, and what it lacks.
+    /// Returns the error for a file without a fitting header: the columns that the nearest match lacks.
     private func refusal(_ fits: [Fit]) -> FileRefused {
         let nearest = fits.filter { !$0.missing.isEmpty }.max {
             ($0.places.count, -$0.missing.count) < ($1.places.count, -$1.missing.count)

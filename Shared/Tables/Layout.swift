@@ -7,18 +7,18 @@ struct Layout {
 
     private static let counters = Set(
         ["№", "№ п/п", "п/п", "№ пп", "N", "N п/п", "№№", "номер п/п", "№ по порядку"].map { HeaderName($0) })
-    /// A column whose title has none of these counts no rows, whatever it holds: «Количество» may begin with 1 and 2.
+    /// The words of which a row counter's title must have one: «Количество» may begin with 1 and 2 and is no counter.
     private static let numberWords: Set = ["№", "n", "номер", "код", "id", "number"]
     private static let letters = Set(["буква", "литера", "литер", "буква класса", "литера класса"].map { HeaderName($0) })
     private static let grades = Set(["параллель", "год обучения", "номер класса"].map { HeaderName($0) })
 
     let header: Header
-    /// By the key of a field, where it stands.
+    /// The column index of each field, by its key.
     private(set) var places: [String: Int] = [:]
     /// The column that has the letter of the class, or its grade, where the class's own column has only the other.
     private(set) var classHalf: Int?
     private(set) var doubts: [Table.Doubt] = []
-    /// Why a column is not used, where there is more to say than that nobody knows it.
+    /// Why a column is not used, by its index, where the reason is more specific than an unknown title.
     private(set) var reasons: [Int: Sentence] = [:]
 
     /// - Parameter rows: those below the header; without them, columns are judged by their titles alone.
@@ -72,7 +72,7 @@ struct Layout {
         return !readings.isParents ? .shortened : kind.knowsParents && !field.isChilds ? .ofParent : nil
     }
 
-    /// A first column that only counts the rows: its «Номер» must not be taken for a person's number.
+    /// Returns the first column's index if it only numbers the rows, lest its «Номер» be taken for a person's number.
     private static func counter(_ header: Header, _ kind: TableKind, _ rows: ArraySlice<Sheet.Row>) -> Int? {
         guard !rows.isEmpty, let first = header.titles.firstIndex(where: { !$0.isEmpty }),
             let field = kind.columns.first(where: { match(header.readings[first], $0, of: kind).map { $0 > .key } == true }),

@@ -1,6 +1,6 @@
-/// Numbers that name somebody and whose zeros in front a spreadsheet has dropped: `412` is `000412` where nobody else could be meant.
+/// Matches identifying numbers whose leading zeros a spreadsheet has dropped: `412` finds `000412` if that is unique.
 public enum LostZeros {
-    /// So long are the longest numbers of people, cards and accounts.
+    /// The maximum length of the numbers of people, cards and accounts.
     public static let longest = 10
 
     /// What a number may have been: itself, then with more and more zeros in front.
@@ -11,7 +11,7 @@ public enum LostZeros {
         return (0...(longest - number.count)).map { String(repeating: "0", count: $0) + number }
     }
 
-    /// Whoever has the number; without one the only one who may have had it.
+    /// Returns the value under a number, or else under its only match with leading zeros; nil if none or several match.
     public static func find<Value>(_ number: String, in known: [String: Value]) -> Value? {
         if let value = known[number] { return value }
         let found = candidates(number).compactMap { known[$0] }

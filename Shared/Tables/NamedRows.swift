@@ -71,7 +71,7 @@ public struct NamedRows: Sendable {
         self = list
     }
 
-    /// Reads a file from disk in the same way.
+    /// Reads a file from disk as a list of one kind, as ``init(_:name:as:)`` does.
     ///
     /// - Throws: ``FileRefused``, or why the file cannot be opened.
     public init(contentsOfFile path: String, as kind: TableKind) throws {

@@ -23,7 +23,7 @@ enum ODSWorkbook {
         private var name = ""
         private var rowTimes = 1
         private var cellTimes = 1
-        /// What the cell says of its value; a text says it in its paragraphs.
+        /// The cell's typed value from its attributes; nil for a text, which is in the cell's paragraphs.
         private var value: String?
         private var text: [UInt8] = []
         private var paragraphs = 0

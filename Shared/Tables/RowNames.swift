@@ -1,4 +1,4 @@
-/// Names the lines of a list inside a sentence that says «row» itself: `5`, or `2 («5А»)` in a list of several sheets.
+/// Formats a list's line numbers for a message that has the word «row» itself: `5`, or `2 («5А»)` with several sheets.
 public struct RowNames: Sendable {
     private let place: @Sendable (Int) -> Sentence
 

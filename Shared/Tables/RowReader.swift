@@ -15,22 +15,22 @@ struct RowReader {
     private(set) var doubts: [Table.Doubt] = []
     private(set) var sheets: [Table.SheetPart] = []
 
-    /// By the place in ``header`` of a column that is not used, its first values and why.
+    /// The first values of each unused column and the reason, by its index in ``header``.
     private var unused: [Int: (values: [String], why: Sentence)] = [:]
-    /// The same for cells that stand beside the header, by their column in the sheet.
+    /// The first values of cells that have no title above them, by their column in the sheet.
     private var beside: [Int: [String]] = [:]
     private var classHalves: Set<Int> = []
     private var hidden: [Int] = []
     private var lastLine = 0
-    /// Spent anew, for a row takes values from titles and from the rows above it.
+    /// The size budget, spent anew because a row also takes values from titles and from the rows above it.
     private var budget: TableBudget
-    /// A header that comes again costs as much to read as many rows.
+    /// How many more repeated headers may be read; each costs as much as many rows.
     private var headersLeft: Int
-    /// The keys by which the values of columns that nobody knows can be asked for.
+    /// The unrecognized columns: each one's index and the lower-case title by which its values can be asked for.
     private var ownNames: [(place: Int, name: String)] = []
-    /// What titles say of the rows below them.
+    /// The values that block titles set for the rows below them, by column key.
     private var block: [String: String] = [:]
-    /// What the account is to say of a title once a row takes its value.
+    /// The guess to report about a block title once a row takes its value, by column key.
     private var blockGuesses: [String: Sentence] = [:]
     /// Why the rows below a title that was not understood have no class.
     private var lostClass: Sentence?
@@ -190,7 +190,7 @@ struct RowReader {
         return nil
     }
 
-    /// The class of an earlier title must not hold below one that may name another.
+    /// Invalidates the current block's class at a title that was not understood, since it may name another class.
     private mutating func loseClass(below row: Sheet.Row) {
         guard let key = kind.blockClass?.key, block[key] != nil else { return }
         block[key] = CellAccount.excerpt(row.cells)

@@ -1,14 +1,14 @@
 import Kernel
 
-/// What the rows below one header are: rows of the list, totals, titles of blocks, or the header again.
+/// Classifies the rows below one header: data rows, totals, titles of blocks, or the header repeated.
 struct RowShape {
     enum Role {
         /// - Parameter mayBeTitle: whether its only cell could as well be a title that names no class.
         case row(mayBeTitle: Bool)
         case total
-        /// It says these values, by the keys of their columns, for the rows below.
+        /// A block's title, which sets these values, by column key, for the rows below.
         case title([String: String])
-        /// One cell merged across the list that says nothing known.
+        /// One cell merged across the list, whose text was not understood.
         case heading
         case passed(why: Sentence)
     }
@@ -94,7 +94,9 @@ struct RowShape {
         }
     }
 
-    /// «7 «Б» класс» alone in its row says the class of those below; so does a day, or a word that a blockwise column knows.
+    /// Returns the values that a block's title row sets for the rows below, by column key; nil for any other row.
+    ///
+    /// Such a row holds only a class («7 «Б» класс»), grades, a day, or a word that a blockwise column knows.
     private func title(_ row: Sheet.Row, _ filled: [Int], _ field: TableKind.Column?) -> [String: String]? {
         guard let first = filled.first, filled.count <= 2 else { return nil }
         let text = row[first]
@@ -120,7 +122,7 @@ struct RowShape {
         return nil
     }
 
-    /// «Итого: 25 чел.», «Всего»: never a product or a pupil.
+    /// Returns whether a row is a total, as «Итого: 25 чел.» or «Всего», and not a product or a pupil.
     private func isTotal(_ row: Sheet.Row, _ filled: [Int]) -> Bool {
         guard let label = filled.first(where: { Totals.isLabel(row[$0]) }) else { return false }
         // A name has its other columns filled; a total has numbers and blanks.
@@ -135,7 +137,7 @@ struct RowShape {
         return !naming.isEmpty || !filled.contains { $0 < label && used.contains($0) }
     }
 
-    /// Why a line of a text cannot be split into the header's cells.
+    /// Returns why a line of a text file does not match the header's cells; nil when it does.
     func misfit(_ cells: [String]) -> Sentence? {
         let width = layout.header.titles.count
         let needed = fields.filter(\.column.isRequired).map(\.place).max() ?? 0

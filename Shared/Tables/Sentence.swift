@@ -1,6 +1,6 @@
-/// What is said to whoever brings a list: a sentence with something filled in. English here; pages show it through their catalogue.
+/// A message to the user who imports a list: an English template with its values, which pages translate.
 public struct Sentence: Sendable, Hashable, Codable, CustomStringConvertible {
-    /// With `%@` wherever a value stands.
+    /// The English template, with `%@` for each value.
     public let text: String
     public let values: [String]
 
@@ -13,7 +13,7 @@ public struct Sentence: Sendable, Hashable, Codable, CustomStringConvertible {
 
     public var description: String { filled(text) }
 
-    /// The values in the same sentence of another language.
+    /// Returns a translation of the template with the values filled in.
     public func filled(_ translation: String) -> String {
         let parts = translation.split(separator: "%@", omittingEmptySubsequences: false)
         return parts.enumerated().reduce(into: "") { whole, part in

@@ -6,7 +6,7 @@ struct SeparatedText {
     /// Where the rows begin: behind `sep=;`, which Excel writes for itself.
     private let start: Int
     private let firstLine: Int
-    /// What `sep=` names.
+    /// The separator that a `sep=` line declares.
     private let named: UInt8?
     private let budget: TableBudget
 
@@ -128,7 +128,7 @@ struct SeparatedText {
         case ofCell
         /// It is part of the text: `"Лес" и степь`.
         case ofWords
-        /// It would join rows.
+        /// An unclosed quotation mark, which would swallow the following rows.
         case stray
     }
 

@@ -1,9 +1,9 @@
 extension Sheet {
     /// Cells that are shown as one.
     public struct Merge: Sendable, Hashable {
-        /// By ``Sheet/Row/number``.
+        /// The merged rows, by ``Sheet/Row/number``.
         public let rows: ClosedRange<Int>
-        /// Counted from 0.
+        /// The merged columns, counted from 0.
         public let columns: ClosedRange<Int>
     }
 

@@ -1,9 +1,9 @@
 /// A sheet of a spreadsheet, or a whole text file: rows of cells as a person reads them.
 public struct Sheet: Sendable, Equatable {
     public struct Row: Sendable, Equatable {
-        /// As the program shows it in which the file was made: the line of a text file, the row of a sheet.
+        /// The number that the file's author sees: the line of a text file, the row of a sheet.
         public let number: Int
-        /// Numbers with a point and without an exponent, days as `2013-05-14`; without blanks at the ends.
+        /// The trimmed texts of the cells; numbers have a point and no exponent, and dates read `2013-05-14`.
         public let cells: [String]
         /// Whether somebody has hidden it.
         public var isHidden = false
@@ -20,16 +20,16 @@ public struct Sheet: Sendable, Equatable {
         public subscript(_ column: Int) -> String { cells.indices.contains(column) ? cells[column] : "" }
     }
 
-    /// Empty for a text file.
+    /// The sheet's name; empty for a text file.
     public let name: String
     public var isHidden = false
     public let rows: [Row]
-    /// Where rows could not be taken apart.
+    /// The rows that could not be parsed, each with the reason.
     public var damage: [(row: Int, why: Sentence)] = []
 
     /// The merged ranges that hold a value. It stands in their first cell; ``spread`` has it in all.
     public internal(set) var merges: [Merge] = []
-    /// Counted from 0.
+    /// The indices of the hidden columns, from 0.
     public internal(set) var hiddenColumns: Set<Int> = []
 
     public init(name: String, isHidden: Bool = false, rows: [Row], damage: [(row: Int, why: Sentence)] = []) {
@@ -76,14 +76,14 @@ public enum TableLimits {
     public static let bytes = 20 << 20
     public static let rows = 200_000
     public static let columns = 256
-    /// In all sheets together, with the empty ones between filled ones and those that merged ranges cover.
+    /// The maximum number of cells in all sheets, counting empty ones between filled ones and those in merged ranges.
     public static let cells = 8_000_000
     public static let sheets = 1000
-    /// More than Excel allows.
+    /// The maximum number of styles, which is more than Excel allows.
     static let styles = 100_000
-    /// What an office file may weigh unpacked.
+    /// The maximum unpacked size of an office file, in bytes.
     public static let unpacked = 400 << 20
-    /// In bytes.
+    /// The maximum size of a cell, in bytes.
     static let cellLength = 2 << 20
 
     public static let tooLarge = FileRefused(
@@ -96,10 +96,10 @@ public enum TableLimits {
 }
 
 extension String {
-    /// As much of a cell as a page repeats.
+    /// The text cut to the 2000 characters that a page shows of a cell.
     public var shortenedCell: String { utf8.count > 2000 && !dropFirst(2000).isEmpty ? prefix(2000) + "…" : self }
 
-    /// Without blanks, and without signs that nobody sees, at the ends.
+    /// The text trimmed of whitespace and invisible characters.
     var cell: String {
         func isNothing(_ scalar: Unicode.Scalar) -> Bool {
             scalar.properties.isWhitespace || (0x200B...0x200F).contains(scalar.value) || scalar.value == 0xFEFF
@@ -110,7 +110,7 @@ extension String {
         return String(start.prefix(through: end)).replacing("\u{feff}", with: "")
     }
 
-    /// Without blanks at the ends, with plain ones inside: office programs put in such that do not break, and some that have no width.
+    /// The text trimmed, with single plain spaces inside: office programs insert non-breaking and zero-width ones.
     var plain: String {
         var scalars = String.UnicodeScalarView()
         var isBlank = true

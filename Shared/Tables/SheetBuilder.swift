@@ -8,12 +8,12 @@ struct SheetBuilder {
     private var isHidden = false
     private var merges: [Sheet.Merge] = []
     private var hiddenColumns: Set<Int> = []
-    /// What the workbook's earlier sheets and this one have left.
+    /// The budget that remains after the workbook's earlier sheets and this one so far.
     private var budget: TableBudget
     private let sheetsBefore: Int
-    /// Further than any program counts rows or columns: a damaged file may name any number.
+    /// The cap on row and column numbers, beyond any real program's: a damaged file may name any number.
     static let last = 1 << 30
-    /// Where the next cell stands that does not say it.
+    /// The column of the next cell, if that does not name its own.
     private(set) var column = 0
 
     init(_ budget: TableBudget, sheetsBefore: Int = 0) {
@@ -49,7 +49,7 @@ struct SheetBuilder {
 
     mutating func skip(columns count: Int) { column = min(column + count, Self.last) }
 
-    /// - Parameter times: how many rows in a row say the same.
+    /// - Parameter times: how many consecutive rows have these same cells.
     mutating func endRow(times: Int = 1) throws(FileRefused) {
         defer { lastNumber = min(lastNumber + times - 1, Self.last) }
         guard !cells.isEmpty else { return }

@@ -1,7 +1,7 @@
 extension Table {
-    /// The list as a text without what stands in columns that nobody asked for, each row where it was: for whoever may not keep more.
+    /// The list as CSV without the contents of unknown columns, for importers that may not store them.
     ///
-    /// It is read as the file was, with the same totals and the same damage.
+    /// Each row stays on its line, and the text is read as the file was, with the same totals and the same damage.
     public var bare: String {
         var lines: [Int: String] = [:]
         for row in rows { lines[row.line] = line(row.cells, instead: "") }
@@ -20,7 +20,7 @@ extension Table {
         return numbers.map { lines[$0] ?? "" }.joined(separator: "\n")
     }
 
-    /// - Parameter instead: of what stands where nobody asked.
+    /// - Parameter instead: the text that replaces a filled cell of an unknown column.
     private func line(_ cells: [String], instead: String) -> String {
         let known = Set(places.values)
         return Self.joined(cells.enumerated().map { known.contains($0.offset) || $0.element.isEmpty ? $0.element : instead })

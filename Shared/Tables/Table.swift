@@ -1,12 +1,14 @@
-/// A list whose kind and columns were recognised: rows that answer by the keys of their columns.
+/// An imported list whose kind and columns were recognised; its rows give values by column key.
 public struct Table: Sendable {
     public struct Row: Sendable {
-        /// As a text editor or a spreadsheet counts them. A further sheet goes on from the next thousand: ``Table/place(ofLine:)``.
+        /// The row's number as an editor or a spreadsheet shows it.
+        ///
+        /// A further sheet goes on from the next thousand: see ``Table/place(ofLine:)``.
         public let line: Int
-        /// As they stand in the file, in the order of ``Table/header``; with what a merged cell or a title says for the row.
+        /// The raw cells in the order of ``Table/header``, with the values of merged cells and block titles.
         public let cells: [String]
         private let values: [String: String]
-        /// What cannot be read, by the column's key.
+        /// Why a value cannot be read, by the column's key.
         private let refusals: [String: Sentence]
 
         /// The keys of the columns whose value comes from a merged cell that begins in a row above.
@@ -20,7 +22,7 @@ public struct Table: Sendable {
             self.refusals = refusals
         }
 
-        /// The value as programs read it; as it was written where it cannot be one; empty where the file has no such column.
+        /// Returns a column's normalized value; the raw text if it is invalid, and empty if the column is absent.
         public subscript(_ column: String) -> String { values[column] ?? "" }
 
         /// Why a column's value cannot be read; nil for a valid or an empty one.
@@ -40,13 +42,13 @@ public struct Table: Sendable {
         /// The cells of the row, where it has any.
         public let cells: [String]
 
-        /// In English, as commands print it.
+        /// The reason in English, as commands print it.
         public var reason: String { "\(why)" }
     }
 
     /// A column that two fields could claim, or a field that two columns could fill. A page asks; a command names it and takes the first.
     public struct Doubt: Sendable, Equatable {
-        /// Of the columns in question.
+        /// The titles of the columns in question.
         public let titles: [String]
         public let sentence: Sentence
     }
@@ -58,11 +60,11 @@ public struct Table: Sendable {
     }
 
     public let kind: TableKind
-    /// Of the file, as its sender calls it.
+    /// The file's name as it was uploaded.
     public let name: String
     /// The titles of the columns. An upper header stands in brackets, «ФИО (матери)», and so does the letter of a title that comes twice.
     public let header: [String]
-    /// By the key of a column that was found, where it stands.
+    /// The index in `header` of each recognised column, by its key.
     public let places: [String: Int]
     public let rows: [Row]
     /// Rows that sum up the others, for whoever can check them.
@@ -73,7 +75,7 @@ public struct Table: Sendable {
     public var account: CellAccount
     let sheets: [SheetPart]
 
-    /// What was understood in a way that the file's author should know.
+    /// The guesses made in reading the file, which its author should check.
     public var notes: [Sentence] { account.guesses }
 
     /// - Parameter kinds: what it may be.

@@ -1,7 +1,9 @@
-/// What is left of the rows, cells and text that one file may become. Whatever a file repeats by reference is spent each time, so the
-/// memory and the time of reading it follow from the budget, not from the file's size.
+/// The remaining rows, cells and text that one file may expand to.
+///
+/// Whatever a file repeats by reference is spent each time, so the memory and the time of reading it follow from the
+/// budget, not from the file's size.
 public struct TableBudget: Sendable {
-    /// For a file that is brought to a service, whose memory all schools share.
+    /// The budget of a file uploaded to a service, whose memory all schools share.
     public static let page = TableBudget(
         rows: pageRows, cells: pageCells, text: TableLimits.bytes, unpacked: 100 << 20, interpreterMemory: 200 << 20,
         refusal: FileRefused(
@@ -20,19 +22,19 @@ public struct TableBudget: Sendable {
         return budget
     }
 
-    /// The preview of a list of pupils takes about 3 KB a row.
+    /// The maximum rows of an upload; the preview of a list of pupils takes about 3 KB a row.
     private static let pageRows = 50_000
     private static let pageCells = 1_000_000
 
     private(set) var rows: Int
     private(set) var cells: Int
-    /// In bytes of UTF-8.
+    /// The remaining text, in bytes of UTF-8.
     private(set) var text: Int
     /// The bytes that may be read from a ZIP.
     let unpacked: Int
     /// The address space of the process that reads XLS and HTML; it counts towards the service's memory.
     let interpreterMemory: Int
-    /// What is said of a file that needs more.
+    /// The error for a file that exceeds the budget.
     public let refusal: FileRefused
 
     public mutating func spend(rows: Int = 0, cells: Int = 0, text: Int = 0) throws(FileRefused) {

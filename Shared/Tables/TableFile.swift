@@ -1,23 +1,23 @@
 public import Foundation
 
-/// A file that somebody brings, whatever program has made it: its sheets, or its text with the separators that may be meant.
+/// An imported file of any supported format: its sheets, or its text split by each possible separator.
 public struct TableFile: Sendable {
     /// What kind of file it is.
     public enum Form: String, Sendable {
         case text, xlsx, ods, xls, html, spreadsheetML
     }
 
-    /// As the sender calls it.
+    /// The file's name as it was uploaded.
     public let name: String
     public let form: Form
     /// The ways in which it can be read: each sheet of a workbook, a text by each separator.
     let sheets: [Sheet]
-    /// A text by a separator, to its end.
+    /// The whole text of a text file; nil for a workbook.
     private let text: SeparatedText?
     private let separators: [UInt8]
-    /// What was left out by whoever has made these sheets of a file of another kind, and what a workbook has struck through.
+    /// What was dropped in converting a file of another kind to these sheets, and what a workbook has struck through.
     private(set) var leftOut = CellAccount()
-    /// What it was read within; a table that is made of it has the same.
+    /// The budget that the file was read within; a table made of it gets the same.
     public let budget: TableBudget
 
     /// Reads a file.
@@ -83,7 +83,7 @@ public struct TableFile: Sendable {
         self.leftOut = leftOut
     }
 
-    /// The same of a ZIP of OneRoster.
+    /// Makes a file of the rows that an importer has built from a ZIP of OneRoster.
     public init(_ roster: OneRoster, rows: [Sheet.Row], leftOut: CellAccount) {
         (name, form, text, separators, budget) = (roster.name, .xlsx, nil, [], .page)
         sheets = [Sheet(name: "", rows: rows)]
@@ -128,13 +128,13 @@ public struct TableFile: Sendable {
     /// What a text file says, whatever its encoding; nil for a workbook.
     public var plainText: String? { text?.whole }
 
-    /// A sheet to its end: of a text only the beginning was looked at.
+    /// Returns a sheet with all its rows; for a text file, `sheets` holds only the first ones.
     func whole(_ index: Int) throws(FileRefused) -> Sheet {
         guard let text else { return sheets[index] }
         return try text.sheet(by: separators[index])
     }
 
-    /// All of it as rows of cells, for what is no list below a header: each sheet that is to be seen, a text by its likeliest separator.
+    /// Returns the visible sheets, or a text split by its likeliest separator, for files that have no header row.
     public func grids() throws(FileRefused) -> [Sheet] { text == nil ? sheets.filter { !$0.isHidden } : [try whole(0)] }
 
     /// The account with which a reader of ``grids()`` begins: it names the hidden sheets.
@@ -165,7 +165,7 @@ public struct TableFile: Sendable {
         return (isPage ? .html : .spreadsheetML, sheets)
     }
 
-    /// Files that are no tables though their names may say so.
+    /// Returns the refusal for a PDF or RTF, which is no table whatever its name; nil for other data.
     private static func foreign(_ data: Data) -> FileRefused? {
         let beginning = String(decoding: data.prefix(1000), as: UTF8.self).lowercased()
         if beginning.hasPrefix("%pdf") || beginning.hasPrefix("{\\rtf") {

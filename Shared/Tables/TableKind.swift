@@ -1,14 +1,14 @@
-/// A kind of list that somebody may bring: what its columns are called and what stands in them.
+/// A kind of list that can be imported: the titles and value types of its columns.
 public struct TableKind: Sendable {
     public struct Column: Sendable {
-        /// By which the program asks for it, `birth_date`; a header may always say it so.
+        /// The key by which code asks for the column, `birth_date`; it is always accepted as a title too.
         public let key: String
-        /// What people call it; the first one is how it is called in messages.
+        /// The accepted titles; the first one is used in messages.
         public let titles: [String]
         public let value: CellValue
-        /// Without it the list is none of this kind.
+        /// Whether a file without this column is not a list of this kind.
         public let isRequired: Bool
-        /// What a list may have instead of it: «ФИО» for surname, name and patronymic.
+        /// The keys of the columns that this one can replace: «ФИО» gives surname, name and patronymic.
         public let gives: [String]
         /// Whether the value of a block may stand in its first row only.
         public let isBlockwise: Bool
@@ -39,19 +39,19 @@ public struct TableKind: Sendable {
 
         var isClass: Bool { if case .className = value { true } else { false } }
 
-        /// How people know it.
+        /// The column's title in messages.
         public var title: String { titles.first ?? key }
     }
 
-    /// For whoever asks which kind a file was taken for.
+    /// The kind's identifier, by which a caller learns which kind a file was taken for.
     public let name: String
     public let columns: [Column]
-    /// Columns that no list of this kind has: what has one is another list.
+    /// The column titles that mark a file as another kind of list.
     let foreign: Set<HeaderName>
 
     /// Whether the list goes on in every visible sheet that has its header. Otherwise it does so only where each sheet is a class's.
     let takesEverySheet: Bool
-    /// What a school has said of its columns: by title the key, empty for one that is not needed.
+    /// A school's own column keys, by title; an empty key skips the column.
     var said: [HeaderName: String] = [:]
     /// Whether any of its columns is a parent's. If none is, «ФИО (матери)» is not its «ФИО».
     let knowsParents: Bool

@@ -1,10 +1,9 @@
 import Foundation
 import Kernel
 
-/// The text of a file whose encoding nobody has told: UTF-8, UTF-16, and the three in which programs have written Russian with one byte for
-/// a letter.
+/// Decodes a text file of unknown encoding: UTF-8, UTF-16, or one of three single-byte Russian encodings.
 enum TextBytes {
-    /// How a file was written, for those who ask.
+    /// The detected encoding of a file.
     enum Encoding: String, Sendable, CaseIterable {
         case utf8 = "UTF-8"
         case utf16 = "UTF-16"
@@ -47,7 +46,7 @@ enum TextBytes {
         return (String(scalars), best.encoding)
     }
 
-    /// «й» may come as «и» and a sign above it, as Macs write names of files: it is one letter here.
+    /// Returns the text in composed form: «й» may come as «и» and a combining mark, as Macs write file names.
     private static func composed(_ text: String) throws(FileRefused) -> String {
         guard text.canBeKept else { throw TableLimits.cannotBeKept }
         let hasSigns = text.unicodeScalars.contains { (0x300...0x36F).contains($0.value) }

@@ -54,7 +54,7 @@ enum WrittenNumber {
             }
         }
 
-        /// The formats that have a number instead of a code.
+        /// Creates one of Excel's built-in formats, which have a number instead of a code.
         init(builtIn number: Int) {
             switch number {
             case 1, 3, 5, 6, 37, 38, 41, 42: self = .decimals(0)
@@ -86,7 +86,7 @@ enum WrittenNumber {
         }
     }
 
-    /// The same for a file that keeps the text which the cell shows, and no format beside it.
+    /// Returns a number as its cell shows it, for a file that stores the displayed text and no format.
     static func text(_ text: String, shownAs shown: String, isPercentage: Bool) -> String {
         // A number that is shown with zeros in front is a name for somebody, and meant as it is shown.
         if shown.first == "0", shown.count > 1, shown.utf8.allSatisfy({ (48...57).contains($0) }) { return shown }
@@ -100,7 +100,7 @@ enum WrittenNumber {
         return rounded(number, to: decimals ?? 15) + (isPercentage ? "%" : "")
     }
 
-    /// Half goes up, as in a spreadsheet: 1.005 is 1.01. Zeros at the end are left out.
+    /// Rounds half up, as a spreadsheet does: 1.005 is 1.01. Trailing zeros are left out.
     private static func rounded(_ value: Double, to decimals: Int) -> String {
         guard value.isFinite else { return "\(value)" }
         let scale = pow(10, Double(decimals))
@@ -120,7 +120,7 @@ enum WrittenNumber {
             + "\(Int((part * Double(denominator)).rounded()))/\(denominator)"
     }
 
-    /// `2013-05-14T00:00:00.000` in the form of other cells. A time alone is kept on a day of 1899.
+    /// Reformats `2013-05-14T00:00:00.000` like other date cells. A date in 1899 means a time alone.
     static func moment(iso: String) -> String {
         let parts = iso.split(separator: "T")
         guard parts.count == 2 else { return iso }
@@ -135,14 +135,14 @@ enum WrittenNumber {
         return moment(((parts[0] * 3600 + parts[1] * 60 + parts[2]) / 86_400).truncatingRemainder(dividingBy: 1))
     }
 
-    /// `1` and not `1.0`; fifteen digits, which is what spreadsheets know.
+    /// Formats a number with the fifteen digits that spreadsheets keep: `1` and not `1.0`.
     static func plain(_ value: Double) -> String {
         if value == value.rounded(), abs(value) < 1e15 { return "\(Int64(value))" }
         let text = String(format: "%.15g", value)
         return text.contains("e") && abs(value) < 1e100 && abs(value) > 1e-100 ? "\(Decimal(value))" : text
     }
 
-    /// `2013-05-14`, with the time behind it where there is one, or the time alone; nil for what is no day of theirs.
+    /// Formats a serial date as `2013-05-14`, with its time if any, or as a time alone; nil when it is out of range.
     private static func moment(_ value: Double) -> String? {
         guard (0...100_000).contains(value) else { return nil }
         let seconds = Int((value * 86_400).rounded())

@@ -89,7 +89,7 @@ enum XLSWorkbook {
         return sheets
     }
 
-    /// Runs a program to its end on this thread, with nothing of ours but the file that it writes.
+    /// Runs a program with its output in a file and none of our descriptors or environment; returns its wait status.
     private static func run(_ words: [String], output: String) -> Int32 {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)

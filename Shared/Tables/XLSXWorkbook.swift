@@ -72,7 +72,7 @@ enum XLSXWorkbook {
         func ends(_ name: String) {}
     }
 
-    /// Where the parts lie.
+    /// Collects the paths of the workbook's parts, by relationship id.
     private final class Links: XMLHandler {
         var targets: [String: String] = [:]
 
@@ -121,7 +121,7 @@ enum XLSXWorkbook {
     /// The texts that cells refer to by number.
     private final class Texts: XMLHandler {
         var all: [String] = []
-        /// Those of which a part is struck through.
+        /// The indices of the texts of which a part is struck through.
         var struck: Set<Int> = []
         private var current: [UInt8] = []
         private var isText = false
@@ -244,7 +244,7 @@ enum XLSXWorkbook {
             }
         }
 
-        /// `AB12` is column 27.
+        /// Returns the column index, from 0, of a cell reference: `AB12` gives 27.
         private static func column(_ reference: String) -> Int? {
             let number = reference.utf8.prefix { $0 > 64 }.reduce(0) { min($0, 100_000) * 26 + Int($1 & 31) }
             return number > 0 ? number - 1 : nil

@@ -16,7 +16,7 @@ extension XMLReader {
         return true
     }
 
-    /// -1 for a byte that is no letter by itself.
+    /// Returns a byte's Unicode code point; -1 for a byte that is no character by itself.
     private static func letter(_ byte: UInt8, by converter: iconv_t) -> Int32 {
         var input: [CChar] = [CChar(bitPattern: byte)]
         var output: [CChar] = [0, 0, 0, 0]

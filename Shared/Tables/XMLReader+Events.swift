@@ -9,7 +9,7 @@ extension XMLReader {
         case ends(String)
     }
 
-    /// The file is damaged or cut off, declares entities, is too deep or too large, or has an attribute that is no name of anything.
+    /// The file is damaged or cut off, declares entities, is too deep or too large, or has an invalid attribute.
     public struct Unreadable: Error, Sendable, Equatable {
         public let line: Int
     }
@@ -28,7 +28,7 @@ extension XMLReader {
 
     private final class EventHandler: XMLHandler {
         private let handle: (Event) -> Void
-        /// Elements and attributes count as cells.
+        /// The size budget, in which elements and attributes count as cells.
         private var budget = TableBudget.page
 
         init(_ handle: @escaping (Event) -> Void) { self.handle = handle }

@@ -28,7 +28,7 @@ public final class XMLReader {
     private static let maximumNames = 2000
     private static let maximumNameLength = 256
     private static let maximumTagLength = 1 << 20
-    /// In bytes; a list of all teachers of a school fits. It holds only for the attributes that a handler reads.
+    /// The maximum size in bytes of an attribute that a handler reads; a list of all teachers of a school fits.
     private static let maximumAttributeLength = 8192
     private static let pieceLength = 1 << 16
 
@@ -111,7 +111,7 @@ public final class XMLReader {
 
     deinit { XML_ParserFree(parser) }
 
-    /// Where it is reading, or has stopped.
+    /// The line that the parser is reading, or has stopped at.
     var line: Int { Int(clamping: XML_GetCurrentLineNumber(parser)) }
 
     /// - Parameter isLast: whether the text must be whole with this piece.
@@ -169,7 +169,7 @@ public final class XMLReader {
         do throws(FileRefused) { try handler.begins(Self.local(name), lent) } catch { stop(error) }
     }
 
-    /// Counts a name.
+    /// Records an element's or attribute's name, and returns whether the limits on names still hold.
     private func admits(_ name: UnsafePointer<CChar>) -> Bool {
         let length = strlen(name)
         var hasher = Hasher()

@@ -10,7 +10,7 @@ public final class ZipWriter: Sendable {
     }
 
     private let folder: URL
-    /// The names in the archive; a file waits under its place in this list.
+    /// The names in the archive; each file's temporary copy is named by its index in this list.
     private let names: Mutex<[String]> = Mutex([])
 
     public init() throws {
@@ -27,9 +27,10 @@ public final class ZipWriter: Sendable {
         return try await writer.finish()
     }
 
-    /// Adds a file; `/` parts folders.
+    /// Adds a file; `/` separates folders.
     ///
-    /// - Returns: the name that it has got: signs that some system forbids are lines, and a name that is taken has a number, `7Б (2).pdf`.
+    /// - Returns: the name that it got: characters that some system forbids become `_`, and a name that is taken gets a
+    ///   number, `7Б (2).pdf`.
     @discardableResult
     public func add(_ name: String, _ content: Data) throws -> String {
         let wanted = Self.portable(name)

@@ -3,13 +3,13 @@ public import Foundation
 /// The people and classes of one school from a ZIP of OneRoster 1.2 or 1.1 in bulk. Columns are found by their names.
 public struct OneRoster: Sendable {
     public struct Row: Sendable {
-        /// In its file.
+        /// The row's line number in its CSV file.
         public let line: Int
         fileprivate let cells: [String]
-        /// By the name of a column in lower case.
+        /// The index of each column, by its name in lower case.
         fileprivate let places: [String: Int]
 
-        /// Empty where the file has no such column.
+        /// Returns the cell of a named column; empty where the file has no such column.
         public subscript(_ column: String) -> String { places[column.lowercased()].map { cells[$0] } ?? "" }
 
         public var id: String { self["sourcedId"] }
@@ -21,10 +21,10 @@ public struct OneRoster: Sendable {
         }
     }
 
-    /// In bytes: a title is repeated for every row that refers to it.
+    /// The maximum size of a cell in bytes: a title is repeated for every row that refers to it.
     private static let maximumCellLength = 2000
 
-    /// Of the ZIP, as its sender calls it.
+    /// The ZIP's file name as it was uploaded.
     public let name: String
     /// Whether roles have a file of their own, as in 1.2; in 1.1 they are a column of the users.
     public let hasRoles: Bool
@@ -38,7 +38,7 @@ public struct OneRoster: Sendable {
     /// The rows of a file but those that are to be deleted; none where it is absent or is not read.
     public func rows(_ file: OneRosterFile) -> [Row] { files[file] ?? [] }
 
-    /// Nil for a row that is to be deleted: all other references resolve.
+    /// Returns a file's row by its `sourcedId`; nil for a row that is to be deleted, as all other references resolve.
     public func row(_ id: String, of file: OneRosterFile) -> Row? { byID[file]?[id] }
 
     /// The number in the school's lists under which a user is entered: his `identifier`, else his `sourcedId`.
@@ -120,7 +120,7 @@ public struct OneRoster: Sendable {
         account.skip(Sentence("File of the ZIP"), cells: [file], why: why)
     }
 
-    /// A district's ZIP would put the pupils of all its schools into one.
+    /// Refuses a ZIP with several schools: a district's export would put all their pupils into one.
     private func checkOneSchool() throws(FileRefused) {
         let pupils = rows(hasRoles ? .roles : .users).filter { $0["role"].lowercased() == "student" }
         let ofPupils = pupils.flatMap { $0.list(hasRoles ? "orgSourcedId" : "orgSourcedIds") }
@@ -164,7 +164,9 @@ public struct OneRoster: Sendable {
         return ids
     }
 
-    /// References into an absent file are passed over, unless the row means nothing without it.
+    /// Refuses rows that refer to unknown ids.
+    ///
+    /// References into an absent file are ignored, unless the row means nothing without it.
     private static func checkReferences(
         _ rows: [Row], of file: OneRosterFile, _ known: [OneRosterFile: Set<String>], _ budget: inout TableBudget
     ) throws(FileRefused) {
