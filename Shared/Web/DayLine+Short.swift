@@ -7,10 +7,10 @@ extension DayLine {
     /// From the middle of the bell to the caption, in pixels.
     private static let besideBell = 12.0
 
-    /// The line in 56 pixels: doors, lessons and now, without marks and money.
+    /// Returns the day line as an SVG 56 pixels high: entries, exits, lessons and now, without marks and money.
     ///
     /// - Parameters:
-    ///   - label: the same day in words, for those who do not see it.
+    ///   - label: the same day in words, for screen readers.
     ///   - caption: what goes on now; it stands above the line, beside the bell where there is room.
     public func shortSVG(label: String, caption: String) -> String {
         let axis = Self.shortAxis
@@ -41,7 +41,7 @@ extension DayLine {
         }
     }
 
-    /// After the bell, else before it, else in its stead from the edge.
+    /// Returns the caption's SVG: after the bell icon if it fits, else before it, else from the left edge without it.
     private func drawCaption(_ caption: String) -> String {
         func words(_ style: String, x: Double, _ words: String) -> String {
             words.isEmpty ? "" : #"<text class="\#(style)" x="\#(text(x))" y="13">\#(words.htmlEscaped)</text>"#

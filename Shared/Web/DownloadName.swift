@@ -1,6 +1,6 @@
 import Foundation
 
-/// How a file is called in the head of an answer (RFC 6266): once for old programs in ASCII, once as it is (RFC 8187).
+/// A download's name for `Content-Disposition` (RFC 6266): in ASCII for old programs, and in full (RFC 8187).
 struct DownloadName: Sendable, Equatable {
     let name: String
 
@@ -8,7 +8,7 @@ struct DownloadName: Sendable, Equatable {
 
     var disposition: String { "attachment; filename=\"\(plain)\"; filename*=UTF-8''\(encoded)" }
 
-    /// What ASCII has no sign for is a line; so is what ends a quoted name, or means something to a program that reads it.
+    /// The ASCII name, with `_` for other characters and for those that end a quoted name or have a special meaning.
     private var plain: String {
         let signs = name.unicodeScalars.map { sign -> Character in
             sign.isASCII && sign.value >= 32 && sign.value != 127 && !"\"\\%/".unicodeScalars.contains(sign) ? Character(sign) : "_"

@@ -10,14 +10,14 @@ public struct ICalendar: Sendable {
             case days(Day, Day)
         }
 
-        /// The same for the same thing, whenever it is read.
+        /// The event's `UID`, which stays the same in every export.
         public let id: String
         let time: Time
         let title: String
         let place: String?
         let words: String?
         let isCancelled: Bool
-        /// Its `SEQUENCE`. A calendar program replaces its copy of the event only when this number has grown.
+        /// The event's `SEQUENCE`. A calendar program replaces its copy only when this number has grown.
         public var changes: Int
         /// Its `LAST-MODIFIED`, by which some calendar programs go instead.
         public var changedAt: Date?
@@ -91,7 +91,7 @@ public struct ICalendar: Sendable {
         return day(utc.day(of: date)) + "T" + time + "Z"
     }
 
-    /// Sign by sign: with an accent a comma is another letter, and still a comma to whoever reads the file.
+    /// Escapes a text scalar by scalar: a comma with an accent is another `Character`, but still a comma to a parser.
     private static func escaped(_ text: String) -> String {
         var escaped = ""
         var isAfterReturn = false
@@ -109,7 +109,7 @@ public struct ICalendar: Sendable {
         return escaped
     }
 
-    /// No line is longer than 75 bytes; the rest follows after a space, and no letter is torn apart.
+    /// Folds a line at 75 bytes, continuing after a space and never splitting a character's bytes.
     private static func folded(_ line: String) -> String {
         var text = ""
         var length = 0

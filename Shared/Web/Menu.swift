@@ -7,17 +7,17 @@ import Foundation
 struct Menu: Decodable, Sendable {
     struct Entry: Decodable, Sendable {
         let section: String
-        /// English; shown through the catalogue.
+        /// The section's title in English; it is translated through the catalogue.
         let title: String
         let address: String
         let icon: String
         /// The module that a school must have connected for it (SC-03); nil for what every school has.
         let module: String?
-        /// Another module that brings it as well.
+        /// A second module that also enables the section.
         let orModule: String?
-        /// What a guardian must have been let in to (ID-30).
+        /// The scope of delegated access that a guardian needs for the section (ID-30).
         let topic: Topic?
-        /// What it holds, in a few English words, for a family's list of all sections.
+        /// The section's description in a few English words, for a family's list of all sections.
         let holds: String?
         /// A word that stands beside a name which says too little by itself.
         let note: String?
@@ -25,7 +25,7 @@ struct Menu: Decodable, Sendable {
         let isCounted: Bool?
         /// Whether it is for emergencies, and so is not counted among somebody's daily work.
         let isRare: Bool?
-        /// The section that brings it in a token of an Identity that does not know it yet.
+        /// The section whose presence grants this one in a token from an older Identity that does not know it.
         let formerlyWith: String?
     }
 
@@ -37,25 +37,25 @@ struct Menu: Decodable, Sendable {
             case name
         }
 
-        /// No section has the same key, so that `bars` can name both.
+        /// The area's key; no section has the same, so that `bars` can name both.
         let key: String
         let title: String
         let icon: String
         let sections: [String]
         let place: Place?
-        /// Those of its sections that stand in the top row instead of it.
+        /// The area's sections that are shown in the top row in place of the area itself.
         let spread: [String]?
     }
 
     /// The family's sections.
     let family: [Entry]
-    /// What is the pupil's alone: tests (TS-01) and modular courses (TS-06).
+    /// The sections for pupils alone: tests (TS-01) and modular courses (TS-06).
     let pupil: [Entry]
     /// The staff's sections, by the names that Identity puts into the token.
     let staff: [Entry]
-    /// What people of a school say to each other: whoever is signed in has it.
+    /// The sections for communication within a school, which every signed-in user has.
     let talk: [Entry]
-    /// What comes after the sections: the letters a guardian chooses, the family, and oneself.
+    /// The entry for a guardian's e-mail settings; with `relatives` and `profile` it follows the sections.
     let letters: Entry
     let relatives: Entry
     let profile: Entry
@@ -65,12 +65,12 @@ struct Menu: Decodable, Sendable {
     let areasOfStaff: [Area]
     /// The sections and areas that follow the first page in a phone's bar, by the section of the first page.
     let bars: [String: [String]]
-    /// Where work begins when the token names no first page that is connected: what one does all day before what one sets up once.
+    /// The fallback start sections, for a token that names no connected first page: daily work before one-time setup.
     let starts: [String]
 
     static let file: URL = Bundle.module.bundleURL.appendingPathComponent("Views/menu.json")
 
-    /// `Pages` asks for it at the start: a fault in the file stops the service then, not a reader.
+    /// The menu from `menu.json`. `Pages` loads it at start-up, so a faulty file stops the service then, not a request.
     static let shared: Menu = {
         do { return try JSONDecoder().decode(Menu.self, from: Data(contentsOf: file)) } catch { fatalError("\(file.path): \(error)") }
     }()

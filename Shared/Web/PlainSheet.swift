@@ -1,10 +1,11 @@
-/// A style sheet said so that old telephones understand it too (BY-12). Everybody gets this one, so what is tested is what they see.
+/// Rewrites a style sheet so that old telephones understand it (BY-12).
 ///
-/// Browsers from before 2022 leave out all that stands in an `@layer`; those from before 2021 know no `inset` and no `margin-inline`.
+/// Everybody gets the rewritten sheet, so what is tested is what they see. Browsers from before 2022 ignore all that
+/// stands in an `@layer`; those from before 2021 know no `inset` and no `margin-inline`.
 enum PlainSheet {
-    /// Matches everything and weighs as much as an identifier: more than any number of classes, and no sheet of ours names identifiers.
+    /// A selector that matches everything with an id's specificity, above any number of classes; our sheets use no ids.
     private static let weight: String = ":not(#_)"
-    /// Both languages are written from left to right.
+    /// The physical side for each logical one; both languages are written from left to right.
     private static let sides: [Substring: String] = [
         "inset-block-start": "top", "inset-block-end": "bottom", "inset-inline-start": "left", "inset-inline-end": "right",
     ]
@@ -44,7 +45,7 @@ enum PlainSheet {
         }.joined(separator: ",")
     }
 
-    /// A declaration about several sides as one for each.
+    /// Expands a CSS shorthand for several sides into one declaration for each.
     private static func spelledOut(_ declaration: Substring) -> String {
         guard let colon = declaration.firstIndex(of: ":") else { return String(declaration) }
         let name = declaration[..<colon]
@@ -63,7 +64,7 @@ enum PlainSheet {
         }
     }
 
-    /// What stands in brackets stays together.
+    /// Splits a text at a separator, except inside parentheses.
     private static func pieces(of text: Substring, between separator: Character) -> [Substring] {
         var depth = 0
         return text.split(omittingEmptySubsequences: false) { sign in

@@ -7,7 +7,7 @@ enum Pocket {
     /// Sections that show all children on one page.
     private static let ofAll = ["home", "attendance", "meals"]
 
-    /// The addresses that are kept for a reader, of what is open to him; nil for whoever has no family's pages.
+    /// Returns the URLs to cache offline for a user, among the sections open to him; nil if he has no family's pages.
     static func pages(of viewer: Viewer, among entries: [Navigation.Entry]) -> [String]? {
         let children = viewer.isPupil ? [viewer.personID] : viewer.children.map(\.id)
         guard !children.isEmpty else { return nil }

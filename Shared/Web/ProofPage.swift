@@ -1,17 +1,18 @@
 import Foundation
 import HTTPTypes
 
-/// Asks for the password or a code before a grave act. Any service shows it; the answer goes to Identity alone, with the request that
-/// waits.
+/// Asks for the password or a code before a sensitive action.
+///
+/// Any service shows it; the form goes to Identity alone, with the pending request.
 public struct ProofPage: Page {
     /// What the page sends.
     public struct Fields: Inputs {
         public let proof = Input.secret("proof", .tr("Password, or the code from the application"), maximumLength: 250)
         /// The address of the request that waits.
         public let to = Input.line("to", maximumLength: 2000).or("/")
-        /// The page from which it came.
+        /// The page from which the pending request came.
         public let back = Input.line("back", maximumLength: 2000).or("/")
-        /// Its form, URL-encoded; empty for a download.
+        /// The pending request's form, URL-encoded; empty for a download.
         public let waiting = Input.line("waiting", maximumLength: 50_000).or("")
     }
 
@@ -35,10 +36,7 @@ public struct ProofPage: Page {
 }
 
 extension Visit {
-    /// The answer to a grave act while the reader's last proof is too old; nil when the act may go on.
-    ///
-    /// - Parameter address: of this request, with its query.
-    /// - Throws: `Problem` 403 for a program.
+    /// Returns the page that asks the user to authenticate again for a sensitive action; nil if he did so recently.
     public func questionAboutProof(at address: String) async throws -> Answer? {
         guard let provedUntil, provedUntil <= now else { return nil }
         guard !wantsJSON else {

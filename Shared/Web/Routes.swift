@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// Makes the address of a route. A test holds every route that is named here to the services' route books.
+/// Builds the URL of a route. A test checks every route named here against the services' route tables.
 ///
 /// ```swift
 /// Routes.address("/journal/children/{child}/diary", child, query: ["week": monday], fragment: "homework")

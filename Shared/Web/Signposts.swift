@@ -1,18 +1,18 @@
 import Directory
 
-/// A reader's sections as one page shows them: the top row, the second row, a phone's bar and the list of all.
+/// A user's navigation as one page shows it: the top row, the second row, a phone's bar and the list of all sections.
 struct Signposts: Sendable {
     struct Link: Sendable {
         /// The section, or the area that it opens.
         let key: String
         let title: String
         let address: String
-        /// The partial of its sign.
+        /// The name of the icon's partial.
         let icon: String
         var isCurrent = false
         var holds: String?
         var note: String?
-        /// What its counter counts; nil for a section that has none.
+        /// The key of the section's unread counter; nil for a section that has none.
         var unread: String?
         /// Whether a phone's second row has no room for it.
         var isWideOnly = false
@@ -34,9 +34,9 @@ struct Signposts: Sendable {
     }
 
     let side: Side
-    /// The first page of this side.
+    /// The URL of the first page of the current menu, family or work.
     let start: String
-    /// The first page of the other side, for a reader who has both.
+    /// The link to the other menu, for a user who has both.
     let otherSide: Link?
     let top: [Link]
     let counted: [Link]
@@ -57,7 +57,7 @@ struct Signposts: Sendable {
     private static let mostWithoutAreas = 5
     /// The most that fit into a phone's bar beside «Sections» and the «?».
     private static let mostInBar = 4
-    /// The letters that fit into a phone's second row, with `gap` more for each link and `rest` for «More».
+    /// The width of a phone's second row in letters, with `gap` more for each link and `rest` for «More».
     private static let narrowRow = (letters: 46, gap: 2, rest: 7)
 
     init(for visit: Visit, entries: [Menu.Entry], section: String) {

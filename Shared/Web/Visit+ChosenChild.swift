@@ -7,9 +7,7 @@ import Kernel
 extension Visit {
     static let childCookie = "__Host-child"
 
-    /// The reader's child that the address names, else the one whose page he opened last; nil for a program that sends no cookie.
-    ///
-    /// A page that is open for only some of his children still asks the directory which these are.
+    /// The user's child that the URL names, else the one whose page he opened last; nil without the cookie.
     public var chosenChild: UUID? { ownChildInAddress ?? own(cookie(Self.childCookie).flatMap(UUID.init(uuidString:))) }
 
     /// The same items with the chosen child's first.
@@ -34,7 +32,7 @@ extension Visit {
 }
 
 extension Answer {
-    /// The same answer, which also keeps the child and the side of the menu that its page shows.
+    /// Returns this response with cookies that remember the child and the menu side that its page shows.
     func keepingChoices(of visit: Visit) -> Answer {
         guard case .page(let page) = body, status == .ok, !visit.wantsJSON, visit.isOpenedByReader else { return self }
         var choices: [(cookie: String, value: String)] = []

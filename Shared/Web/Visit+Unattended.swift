@@ -4,7 +4,7 @@ import Events
 import HTTPTypes
 
 extension Visit {
-    /// For background work that writes what a page would: in Russian, by the school's clock, for a reader who has no rights.
+    /// Returns a request context for background work that renders texts: Russian, the school's time zone, no rights.
     public static func unattended(at school: SchoolRecord, now: Date, pages: Pages) -> Visit {
         Visit(
             viewer: WebHost.nobody, isSignedIn: false, sections: [], closed: [], schools: [school], language: .russian, now: now,

@@ -1,6 +1,6 @@
 public import Postgres
 
 extension Migrations {
-    /// What ``WebHost`` remembers of forms, in the service's schema.
+    /// The migrations of the tables in which ``WebHost`` records forms, in the service's schema.
     public static let web = Migrations("web", in: .module)
 }

@@ -3,22 +3,19 @@ import HTTPTypes
 import Hummingbird
 public import Postgres
 
-/// Lets a program name what it has made by the token that it sent in the form's `id`, though the identifier is another (`Form.newID`).
-///
-/// A token is tried only when a path names nothing by itself, and the door decides about what it stands for. So a token that is somebody
-/// else's identifier hides nothing and opens nothing.
+/// Lets an API client address what it created by the form's `id` token, though the real id differs (`Form.newID`).
 public enum FormTokens {
     /// How many things of one token are tried, the oldest first: several schools may have sent the same.
     private static let maximumTried = 3
 
-    /// Remembers the token of a form that a program has sent; a browser goes where the answer leads.
+    /// Records the token of a form that an API client has sent; a browser follows the redirect and needs none.
     ///
     /// - Parameters:
-    ///   - form: with the token.
-    ///   - id: of what it has made.
+    ///   - form: the form with the token.
+    ///   - id: the id of what the form has created.
     ///   - parameter: what paths call such a thing: `lesson` for `/journal/lessons/{lesson}`.
-    ///   - visit: that brought the form.
-    ///   - transaction: in which the thing is made.
+    ///   - visit: the request that sent the form.
+    ///   - transaction: the one in which the thing is created.
     public static func note(
         _ form: Form, made id: UUID, as parameter: String, _ visit: Visit, in transaction: borrowing Transaction
     ) throws {

@@ -4,21 +4,20 @@ import HTTPTypes
 import Kernel
 import Postgres
 
-/// Pages of refused forms, kept for a day so that the browser fetches them like any other.
+/// Pages of refused forms, stored for a day so that the browser fetches them with GET like any other.
 ///
-/// A page that answers a form directly leaves the form itself in the browser's history: Back and Reload ask whether to send it again.
-/// So a browser is sent to `…?refused=<token>`. The database cannot read what it keeps: the key follows from the token, which stands in the
-/// reader's address alone, and from whom the page is for.
-/// No page has a password in it.
+/// A page that answers a form directly leaves the form in the browser's history: Back and Reload ask whether to send it
+/// again. So a browser is redirected to `…?refused=<token>`. Pages are stored encrypted: the key is derived from the
+/// token, which is only in the user's URL, and from whom the page is for. No page has a password in it.
 struct RefusedPages: Sendable {
     let database: Database
 
-    /// The name behind the question mark.
+    /// The query parameter that carries the token.
     static let query = "refused"
     static let life: TimeInterval = 86_400
-    /// How many are kept at most: the oldest go first, so that nobody fills the disk with wrong passwords.
+    /// The maximum number of stored pages: the oldest go first, so that nobody fills the disk with wrong passwords.
     static let most: Int64 = 5_000
-    /// What a browser keeps that is not signed in: a page for it opens nowhere else.
+    /// The cookie that identifies a browser that is not signed in, so that its page opens nowhere else.
     static let cookie = "__Host-zvonok-form"
 
     /// - Returns: the token of the page.
@@ -42,7 +41,7 @@ struct RefusedPages: Sendable {
         return token
     }
 
-    /// The page of a token; nil when it is over, or somebody else's.
+    /// Returns the stored page of a token; nil when it has expired, or is somebody else's.
     func page(_ token: String, for reader: String, at now: Date) async throws -> Data? {
         let (id, key) = Self.names(token, reader)
         let sealed = try await database.rows(

@@ -13,22 +13,22 @@ import Postgres
 struct SentForms: Sendable {
     let database: Database
 
-    /// The form's field.
+    /// The name of the form field with the one-time number.
     static let field = "once"
-    /// A browser that shows a page so long after it was made fetches it anew.
+    /// How long a sent form is remembered; a browser fetches an older page anew.
     private static let life: TimeInterval = 7 * 86_400
-    /// Whoever has not come to an end by then never will.
+    /// How long an unfinished claim holds; after that its request is taken for dead.
     private static let longest: TimeInterval = 60
 
     enum Claim: Sendable, Equatable {
-        /// Nobody has done it: do it, then ``SentForms/done(_:ledTo:)`` or ``SentForms/release(_:)``.
+        /// The form is new: carry it out, then call ``SentForms/done(_:ledTo:)`` or ``SentForms/release(_:)``.
         case first
         case repeated(ledTo: String)
-        /// The first one is being done.
+        /// An earlier submission of the form is still being carried out.
         case busy
     }
 
-    /// By what a form is known again; nil for one that may be done often.
+    /// Returns the hash by which a repeated submission is recognized; nil for a form without a one-time number.
     static func id(of form: Form, by person: UUID, to path: String) -> Data? {
         guard let number = form[field], !number.isEmpty else { return nil }
         var hash = SHA256()
@@ -71,7 +71,7 @@ struct SentForms: Sendable {
         try await database.execute("update web_sent_form set led_to = \(place) where id = \(id)")
     }
 
-    /// It was refused, or failed: it may be sent again.
+    /// Drops the claim of a form that was refused or failed, so that it may be sent again.
     func release(_ id: Data) async throws {
         try await database.execute("delete from web_sent_form where id = \(id) and led_to is null")
     }

@@ -6,8 +6,9 @@ import Kernel
 import Logging
 
 extension WebHost {
-    /// The answer to a form that a browser sent: a refused one is fetched as a page of its own (``RefusedPages``), everything else is
-    /// answered as it is. So is a page that says itself that nobody may keep it (`no-store`), and whatever a program asks for.
+    /// Returns the response to a form; a browser's refused one is redirected to its stored page (``RefusedPages``).
+    ///
+    /// Everything else is sent as it is, including a `no-store` page and whatever an API client asks for.
     func deliver(_ answer: Answer, to visit: Visit, _ route: RouteBook.Route) async throws -> Response {
         guard visit.method == .post, visit.isNavigation, !visit.wantsJSON, answer.status.kind == .clientError,
             case .page(let page) = answer.body, answer.fields[.cacheControl] == nil
@@ -54,7 +55,7 @@ extension WebHost {
         return visit.cookie(RefusedPages.cookie)
     }
 
-    /// Does what a form asks for; one that makes something new once, however often it is sent (``SentForms``).
+    /// Runs a form's handler; a form that creates something runs once, however often it is sent (``SentForms``).
     func once(
         _ visit: Visit, _ route: RouteBook.Route, _ act: @Sendable (Visit) async throws -> Answer
     ) async throws -> Answer {
@@ -83,7 +84,9 @@ extension WebHost {
         throw Problem.unavailable
     }
 
-    /// Where a repeat of a form leads: where the first one led; after a page that is shown once, as a code is, to the page of the form.
+    /// Returns where a repeated submission is redirected; nil if the form may be carried out again.
+    ///
+    /// That is where the first one led, or the form's page after a page that is shown once, as a code is.
     private static func place(after answer: Answer, _ visit: Visit) -> String? {
         guard answer.fields[.setCookie] == nil else { return nil }
         switch answer.status.kind {
@@ -93,7 +96,7 @@ extension WebHost {
         }
     }
 
-    /// To its end also when the browser has gone meanwhile.
+    /// Runs the work to its end even if the request is cancelled, and logs its error.
     private func settle(_ work: @escaping @Sendable () async throws -> Void) async {
         let logger = logger
         await Task {
@@ -103,7 +106,7 @@ extension WebHost {
 }
 
 extension Visit {
-    /// Whether a browser goes to a page with it; a program or a script does not say so.
+    /// Whether the request is a browser's navigation to a page, and not a script's or an API client's.
     var isNavigation: Bool { head[.secFetchMode] == "navigate" }
 }
 

@@ -5,7 +5,7 @@ import HTTPTypes
 import Kernel
 import Postgres
 
-/// What a route of a file tells the school's log.
+/// Records in the school's log the downloads from a route that serves a file.
 struct FileRoute: Sendable {
     struct Undeclared: Error, CustomStringConvertible {
         let description: String = "a route that answers with a file is declared by RouteBook.file"
@@ -22,7 +22,7 @@ struct FileRoute: Sendable {
     let service: String
     let log: RouteBook.FileLog?
 
-    /// Runs before every answer is sent: a file whose line cannot be written does not leave.
+    /// Logs a download before any response is sent; a file whose log entry cannot be written is not sent.
     static func release(_ answer: Answer, of route: RouteBook.Route, to visit: Visit, _ database: Database) async throws {
         guard case .bytes(_, let type) = answer.body, case .permitted(let permission, _) = route.door else { return }
         guard let file = route.file else {

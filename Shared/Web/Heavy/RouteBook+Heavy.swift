@@ -4,7 +4,7 @@ import HTTPTypes
 
 /// What is in a file, which decides whether the school's log notes that it left.
 public enum FileContents: Sendable, Equatable {
-    /// It lists no people; those who sign it do not count.
+    /// The file lists no people; those who sign it do not count.
     case noNames
     case names(NamedPaper)
     /// A part of the school's export. The log has the file's name, which therefore names nobody.
@@ -16,7 +16,7 @@ public enum FileContents: Sendable, Equatable {
 
 /// Routes of heavy work. Each waits for its reader's turn (``Turns``).
 extension RouteBook {
-    /// A file that the service makes. No other route of a signed-in reader may answer with one.
+    /// Declares a route that serves a generated file. No other route of a signed-in user may answer with one.
     public mutating func file(
         _ path: String, _ permission: Permission, about subject: RouteSubject, holding contents: FileContents,
         inputs: (any Inputs)? = nil, _ make: @escaping @Sendable (Visit) async throws -> Answer
@@ -27,7 +27,7 @@ extension RouteBook {
         routes[routes.count - 1].file = FileRoute(contents: contents, service: String(prefix.dropFirst()), log: logFile)
     }
 
-    /// A page that computes as much as a paper does.
+    /// Declares a page that computes as much as a printed report does, and so waits for its user's turn.
     public mutating func report<P: Page>(
         _ path: String, _ permission: Permission, about subject: RouteSubject, inputs: (any Inputs)? = nil,
         _ show: @escaping @Sendable (Visit) async throws -> P

@@ -32,10 +32,12 @@ final class Turns: Sendable {
         self.patience = patience
     }
 
-    /// For requests: a third of the pool, and an answer before the proxy gives up after 75 seconds.
+    /// Returns the queue for requests: a third of the pool, and an answer before the proxy gives up after 75 seconds.
     static func ofRequests(poolSize: Int) -> Turns { Turns(places: poolSize / 3, maximumWaiting: 32, patience: .seconds(45)) }
 
-    /// For work that outlives its request: another third. Few may wait, because each holds its file in memory.
+    /// Returns the queue for work that outlives its request: another third of the pool.
+    ///
+    /// Few may wait, because each holds its file in memory.
     static func ofBackground(poolSize: Int) -> Turns { Turns(places: poolSize / 3, maximumWaiting: 3, patience: .seconds(1800)) }
 
     var waiting: Int { queue.withLock { $0.waiting.count } }

@@ -29,9 +29,10 @@ public struct FormReader: Sendable {
         self.visit = visit
     }
 
-    /// The values of some inputs, in their order.
+    /// Returns the values of some inputs, in their order.
     ///
-    /// - Throws: ``FieldErrors`` of all that are wrong together with `others`, so that the form shows all errors at once.
+    /// - Throws: ``FieldErrors`` of all invalid inputs together with `others`, so that the form shows all errors at
+    ///   once.
     public func read<each Field: ReadableInput>(
         _ inputs: repeat each Field, besides others: FieldErrors = FieldErrors()
     ) throws -> (repeat (each Field).Value) {
@@ -41,20 +42,20 @@ public struct FormReader: Sendable {
         return (repeat try one(each inputs))
     }
 
-    /// The value of an input; nil when it is wrong, and then its error is added to `errors`. For the rows of a table.
+    /// Returns an input's value; nil when it is invalid, and then its error is added to `errors`. For a table's rows.
     public func read<Field: ReadableInput>(_ input: Field, noting errors: inout FieldErrors) -> Field.Value? {
         input.value(in: self, noting: &errors)
     }
 
-    /// The same for an input that may be empty: nil also then.
+    /// Returns an optional input's value; nil when it is empty, or invalid, which adds its error to `errors`.
     public func read<Value>(_ input: Input<Value?>, noting errors: inout FieldErrors) -> Value? {
         input.value(in: self, noting: &errors) ?? nil
     }
 
-    /// The value of an input; nil when it is empty or wrong.
+    /// Returns an input's value; nil when it is empty or invalid.
     public subscript<Field: ReadableInput>(input: Field) -> Field.Value? { try? one(input) }
 
-    /// The same for an input that may be empty.
+    /// Returns an optional input's value; nil when it is empty or invalid.
     public subscript<Value>(input: Input<Value?>) -> Value? { (try? one(input)) ?? nil }
 
     /// Whether the form has the input at all, even empty: a program sends only what it wants changed.
@@ -80,16 +81,16 @@ extension Visit {
     /// Reads the form that was sent.
     public func formReader() async throws -> FormReader { FormReader(try await form(), for: self) }
 
-    /// Reads what stands behind the question mark.
+    /// A reader of the URL's query parameters.
     public var queryReader: FormReader { FormReader(queryItems, for: self) }
 
-    /// A parameter behind the question mark; nil when it is absent or cannot be read, for a page opens all the same.
+    /// Returns a query parameter's value; nil when it is absent or invalid, so that the page opens all the same.
     public func query<Value>(_ input: Input<Value>) -> Value? { queryReader[input] }
 
-    /// The same for an input that may be empty.
+    /// Returns an optional query parameter's value; nil when it is absent, empty or invalid.
     public func query<Value>(_ input: Input<Value?>) -> Value? { queryReader[input] }
 
-    /// Whether a tick stands behind the question mark: `visit.isAsked(.saved)`.
+    /// Returns whether a boolean query parameter is set: `visit.isAsked(.saved)`.
     public func isAsked(_ tick: Input<Bool>) -> Bool { queryReader[tick] ?? false }
 }
 
@@ -97,7 +98,7 @@ extension FieldErrors {
     /// One error beside one input, in the reader's language.
     public init<Value>(_ input: Input<Value>, _ message: String) { self.init([input.name: message]) }
 
-    /// What is wrong with an input; nil when nothing is.
+    /// An input's validation error; nil when it has none.
     public subscript<Value>(input: Input<Value>) -> String? {
         get { self[input.name] }
         set { self[input.name] = newValue }

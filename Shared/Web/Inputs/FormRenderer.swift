@@ -20,7 +20,7 @@ public struct FormRenderer: Sendable {
     /// Reads the form that is shown again, for ticks and hidden fields; nil on a fresh page.
     public var reader: FormReader? { typed.map { FormReader($0, for: visit) } }
 
-    /// What stands in an input that a template draws itself, as a cell of a table: what was typed, or else `value`.
+    /// Returns the text of an input that a template draws itself, as in a table: what was typed, or else `value`.
     public func text<Value>(_ input: Input<Value>, _ value: Value? = nil) -> String {
         guard input.definition.control != .password else { return "" }
         return typed?[input.name] ?? (value ?? input.whenEmpty).map { input.write($0, visit) } ?? ""
@@ -76,8 +76,10 @@ public struct FormRenderer: Sendable {
         }
     }
 
-    /// A list whose entries only the page knows: the school's teachers, the reader's children. `blank` is the title of a first, empty
-    /// entry; the other parameters are those of ``field(_:_:label:hint:isFocused:id:)``.
+    /// Returns a drop-down whose entries only the page knows: the school's teachers, the user's children.
+    ///
+    /// `blank` is the title of a first, empty entry; the other parameters are those of
+    /// ``field(_:_:label:hint:isFocused:id:)``.
     public func field<Value>(
         _ input: Input<Value>, _ value: Value? = nil, among entries: [(value: Value, title: String)], blank: String? = nil,
         label: String? = nil, hint: String? = nil, id: String? = nil

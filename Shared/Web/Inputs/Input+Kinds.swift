@@ -157,7 +157,7 @@ extension Input<Day> {
         }
     }
 
-    /// Takes only the days that lie so many days from the school's today: `-400...400`.
+    /// Returns the input limited to days within this offset from the school's today: `-400...400`.
     public func within(days: ClosedRange<Int>) -> Input {
         let error = Phrase { visit in
             let first = visit.today + days.lowerBound
@@ -218,7 +218,7 @@ extension Input<Bool> {
         return tick.or(false)
     }
 
-    /// `?saved=1`: the page is shown after its form was taken.
+    /// `?saved=1`, which marks a page shown after its form was accepted.
     public static var saved: Input { tick("saved", value: "1") }
 }
 

@@ -10,14 +10,14 @@ public struct Input<Value: Sendable>: Sendable {
     }
 
     var definition: InputDefinition
-    /// Gives nil for a field that was left empty.
+    /// Parses what was sent; returns nil for a field that was left empty.
     var parse: @Sendable (Sent, Visit) throws -> Value?
     /// The text from which `parse` reads the same value.
     var write: @Sendable (Value, Visit) -> String
     /// What an empty field means; nil where it must be filled in.
     var whenEmpty: Value? = nil
 
-    /// As it stands in the form or the query.
+    /// The field's name in the form or the query.
     public var name: String { definition.name }
 }
 
@@ -34,7 +34,7 @@ struct InputDefinition: Sendable {
     var hint: Phrase?
     /// The error for a field that is empty and may not be.
     var missing: Phrase
-    /// For programs: «a whole number from 1 to 366».
+    /// The description for OpenAPI: «a whole number from 1 to 366».
     var summary: String
     var maximumLength: Int? = nil
     var options: [(text: String, title: Phrase?)] = []
@@ -47,11 +47,11 @@ struct InputDefinition: Sendable {
     var suggestions: String? = nil
     var accept: String? = nil
 
-    /// What stands in the name of an input that every row of a table has.
+    /// The placeholder for the row's key in the name of an input that every row of a table has.
     static let row = "{row}"
 }
 
-/// Why what was typed is no value of an input.
+/// Why a typed text is not a valid value of an input.
 struct InputError: Error {
     let reason: Phrase
 
@@ -59,7 +59,7 @@ struct InputError: Error {
 }
 
 extension Input {
-    /// May be left empty, and is nil then.
+    /// This input made optional: it may be left empty, and is nil then.
     public var optional: Input<Value?> {
         let optional = Input<Value?>(
             definition: definition,
@@ -68,7 +68,7 @@ extension Input {
         return optional.or(nil)
     }
 
-    /// May be left empty, and means `value` then.
+    /// Returns this input with a default for when it is left empty.
     public func or(_ value: Value) -> Input {
         changed {
             $0.whenEmpty = .some(value)
@@ -76,7 +76,7 @@ extension Input {
         }
     }
 
-    /// Sent any number of times, as ticked boxes and several files are; empty values are left out.
+    /// This input repeated any number of times, as ticked boxes and several files are; empty values are left out.
     public var many: Input<[Value]> {
         var many = Input<[Value]>(
             definition: definition,
@@ -105,12 +105,14 @@ extension Input {
         }
     }
 
-    /// Reads on to a type of one's own, as a line to a class or a card's number. Comes before ``optional`` and ``or(_:)``.
+    /// Returns an input that converts the value to another type, as a line to a class or a card's number.
+    ///
+    /// Apply it before ``optional`` and ``or(_:)``.
     ///
     /// - Parameters:
     ///   - error: for a value of which `read` gives nil.
     ///   - read: makes the new value.
-    ///   - written: gives back what `read` reads, for a field that shows a stored value.
+    ///   - written: the inverse of `read`, for a field that shows a stored value.
     public func converted<Other>(
         _ error: Phrase, read: @escaping @Sendable (Value) -> Other?, written: @escaping @Sendable (Other) -> Value
     ) -> Input<Other> {
@@ -124,10 +126,10 @@ extension Input {
             write: { [write] other, visit in write(written(other), visit) })
     }
 
-    /// Another error for a field that was left empty.
+    /// Returns this input with another error message for when it is left empty.
     public func ifEmpty(_ error: Phrase) -> Input { changed { $0.definition.missing = error } }
 
-    /// One error for an empty field and for all that is checked so far, where a sentence of the trade helps more than the general ones.
+    /// Returns this input with one error message for an empty field and all checks so far, instead of the general ones.
     public func explained(_ reason: Phrase) -> Input {
         ifEmpty(reason).changed {
             $0.parse = { [parse] sent, visit in
@@ -136,7 +138,7 @@ extension Input {
         }
     }
 
-    /// How a browser helps with a line; the parameters are those of ``Field``. What is not named stays.
+    /// Returns this input with browser hints such as autocomplete, as in ``Field``; omitted ones are unchanged.
     public func assisted(
         type: String? = nil, autocomplete: String?? = .none, inputMode: String?? = .none, placeholder: Phrase? = nil,
         suggestions: String? = nil

@@ -19,10 +19,10 @@ private protocol DefinedInput {
 extension Input: DefinedInput {}
 
 extension Inputs {
-    /// These together with others.
+    /// Returns these inputs joined with others.
     public func and(_ others: any Inputs) -> any Inputs { JoinedInputs(parts: [self, others]) }
 
-    /// Found by reflection, so that no list has to repeat them. Only the OpenAPI document asks.
+    /// The definitions of all inputs, for the OpenAPI document; found by reflection, so that no list repeats them.
     var definitions: [InputDefinition] { Self.definitions(in: self) }
 
     private static func definitions(in value: Any) -> [InputDefinition] {

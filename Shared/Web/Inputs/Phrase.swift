@@ -1,8 +1,8 @@
-/// A text of the interface that is written down before its reader is known: a field's label, its hint, what is wrong with it.
+/// An interface text that is declared before the user's language is known: a field's label, hint or error message.
 public struct Phrase: Sendable {
     private let write: @Sendable (Visit) -> String
 
-    /// For a text with a sum or a day in it, which only a visit can write.
+    /// Creates a phrase computed for each request, for a text with a sum or a date to format.
     public init(_ write: @escaping @Sendable (Visit) -> String) { self.write = write }
 
     /// An English text of the catalogue, its `%@` filled in.

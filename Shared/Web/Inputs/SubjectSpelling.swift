@@ -1,8 +1,7 @@
 import Kernel
 
 extension Field {
-    /// The same field with a hidden one, `<name>-asked`, which makes ``Visit/checkSpelling(ofSubject:in:field:among:)`` ask about a slip.
-    /// After a refusal it holds the refused text, so that sending that text again means «keep it».
+    /// This field with a hidden `<name>-asked`, which enables ``Visit/checkSpelling(ofSubject:in:field:among:)``.
     public var askingAboutSpelling: Field {
         var field = self
         field.spelling = wrong == nil || value.isEmpty ? "-" : value

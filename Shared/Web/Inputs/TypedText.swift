@@ -1,13 +1,13 @@
 import Foundation
 
-/// What a keyboard, a telephone or a paste adds to a value, taken away.
+/// Cleans typed text of the stray characters that a keyboard, a telephone or a paste adds.
 enum TypedText {
-    /// Without control characters, and with one space between words.
+    /// Returns the text without control characters, and with one space between words.
     static func line(_ text: String) -> String {
         withoutControls(text).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
-    /// Without control characters and spaces at both ends, and with a line feed for every kind of line end.
+    /// Returns the text trimmed, without control characters, and with a line feed for every kind of line end.
     static func lines(_ text: String) -> String {
         String(withoutControls(text).map { $0.isNewline ? "\n" : $0 }).trimmingCharacters(in: .whitespacesAndNewlines)
     }

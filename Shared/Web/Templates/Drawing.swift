@@ -5,7 +5,7 @@ struct Drawing {
     /// The values whose sections are open, the innermost last.
     private var open: [Held] = []
 
-    /// What a template makes of a value; nil when there is no such template.
+    /// Renders a template with a value; nil when there is no such template.
     static func text<Value>(of value: Value, template: FieldKey, in templates: [FieldKey: Template]) -> String? {
         guard let steps = templates[template]?.steps else { return nil }
         var drawing = Drawing(templates: templates)
@@ -64,7 +64,7 @@ struct Drawing {
         }
     }
 
-    /// Differs from ``isShown(_:)`` for a text without a character, which opens a plain section.
+    /// Returns whether a `{{?name}}` section is drawn: as ``isShown(_:)``, except that an empty text is not.
     private func isNotEmpty(_ path: FieldPath) -> Bool {
         if let held = find(path), case .text = held.shape.kind { return !held.shape.text(at: held.place).isEmpty }
         return isShown(path)
@@ -99,7 +99,7 @@ struct Drawing {
         return settled(Held(shape: field.shape, place: held.place + field.offset))
     }
 
-    /// The value itself where there is one in something that may hold none.
+    /// Unwraps nested optionals; returns nil if there is no value.
     private func settled(_ held: Held) -> Held? {
         guard case .optional(let inner) = held.shape.kind else { return held }
         return inner(held.place).flatMap(settled)
@@ -120,7 +120,7 @@ struct Drawing {
         }
     }
 
-    /// How signs with a meaning in HTML are written, by their byte.
+    /// The HTML entity for each byte that needs escaping, indexed by byte.
     private static let signs: [[UInt8]?] = (0...255).map { byte in
         let sign = String(UnicodeScalar(UInt8(byte)))
         return byte < 128 && sign.htmlEscaped != sign ? Array(sign.htmlEscaped.utf8) : nil

@@ -20,11 +20,11 @@ final class Shape: @unchecked Sendable {
         case text
         /// A boolean: whether a section is shown.
         case flag
-        /// Something to look into.
+        /// A struct or tuple, whose fields templates can name.
         case record
-        /// A value for each element.
+        /// An array; the closure visits each element.
         case list((UnsafeRawPointer, (Held) -> Void) -> Void)
-        /// Another value or nothing.
+        /// An optional; the closure returns the wrapped value, if any.
         case optional((UnsafeRawPointer) -> Held?)
         /// Anything else.
         case other
@@ -32,7 +32,7 @@ final class Shape: @unchecked Sendable {
 
     fileprivate(set) var kind = Kind.other
     fileprivate(set) var printed: (UnsafeRawPointer) -> String = { _ in "" }
-    /// By the number of the field's key.
+    /// The type's fields, by the number of their key.
     fileprivate var fields: [Int: Field] = [:]
 
     func field(_ key: FieldKey) -> Field? { fields[key.number] }
@@ -104,7 +104,7 @@ private struct ShapeBuilder {
     }
 }
 
-/// A type whose values hold others: what templates look for is in them.
+/// A container type, array or optional, whose contents templates look into.
 private protocol HolderOfOthers {
     static func kind(_ builder: inout ShapeBuilder) -> Shape.Kind
 }

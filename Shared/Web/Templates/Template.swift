@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A word that templates and values call their fields by, as a number: comparing and finding numbers is what drawing a page does most.
+/// A field's name interned as a number, since rendering a page mostly compares and looks up names.
 struct FieldKey: Hashable, Sendable {
     let number: Int
 
@@ -17,9 +17,9 @@ struct FieldKey: Hashable, Sendable {
 
 /// Where a template finds a value: `amount`, `purse.title`, `.note` of the section's own value only, or `.` for that value itself.
 struct FieldPath: Sendable {
-    /// Whether the values around the section's own are left out.
+    /// Whether the path is looked up in the section's own value only, and not in the enclosing ones.
     let isOwn: Bool
-    /// Empty for the section's own value.
+    /// The path's field names; empty for the section's own value.
     let keys: [FieldKey]
 
     init(_ text: Substring) {

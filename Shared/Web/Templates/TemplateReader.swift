@@ -14,7 +14,7 @@ struct TemplateReader {
         let name: Substring
     }
 
-    /// What stands up to the end of a section, which is read with it.
+    /// Parses the steps up to and including a section's closing tag; for nil, up to the end of the text.
     mutating func steps(until section: Substring?) throws(TemplateFault) -> [Template.Step] {
         var steps: [Template.Step] = []
         while let tag = try next(&steps) {
@@ -41,14 +41,14 @@ struct TemplateReader {
         return steps
     }
 
-    /// What is said for a layout; anything between its blocks is nobody's.
+    /// Returns the blocks inside a layout tag, by name; anything between them is dropped.
     private static func blocks(_ steps: [Template.Step]) -> [FieldKey: [Template.Step]] {
         steps.reduce(into: [:]) { blocks, step in
             if case .block(let name, let inner) = step { blocks[name] = inner }
         }
     }
 
-    /// The next tag, after the text before it; nil at the end.
+    /// Appends the text before the next tag to `steps` and returns that tag; nil at the end.
     private mutating func next(_ steps: inout [Template.Step]) throws(TemplateFault) -> Tag? {
         guard let opening = find("{{", from: place) else {
             say(text[place...], &steps)
