@@ -2,11 +2,11 @@ import CCurl
 public import Foundation
 public import HTTPTypes
 
-/// Why there is no answer.
+/// Why an HTTP request got no usable response.
 public enum HTTPFailure: Error, Sendable, Equatable, CustomStringConvertible {
-    /// It did not end where it should have.
+    /// The response's head or body exceeds its size limit.
     case tooLarge
-    /// Nobody there, not who it should be, or too slow.
+    /// The server is unreachable, failed the certificate check or timed out; the text gives the reason.
     case noAnswer(String)
 
     public var description: String {
@@ -17,7 +17,7 @@ public enum HTTPFailure: Error, Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// Asks web servers: within a time, for answers of a bounded size, without following them to other addresses.
+/// An HTTP client with a time limit and a response size limit, which follows no redirects.
 public struct HTTPClient: Sendable {
     public struct Answer: Sendable {
         public let status: HTTPResponse.Status
@@ -25,18 +25,18 @@ public struct HTTPClient: Sendable {
         public let body: Data
     }
 
-    /// Of an answer's head, in bytes.
+    /// The maximum size of a response's headers, in bytes.
     private static let mostOfHead = 80 << 10
 
     private let limit: Duration
     private let connecting: Duration
     private let mostBytes: Int
     private let authority: String
-    /// The system's file of authorities; nil where libcurl knows only a folder of them.
+    /// The path of the system's CA bundle; nil where libcurl knows only a folder of certificates.
     var systemAuthorities = Self.systemFile
 
     private static let systemFile = curl_version_info(CURLVERSION_TENTH)?.pointee.cainfo.map { String(cString: $0) }
-    /// For how long the system's file is not read again, in seconds.
+    /// How long the system's CA bundle is cached, in seconds.
     private static let authoritiesLast = 600
 
     /// - Parameters:
@@ -78,7 +78,10 @@ public struct HTTPClient: Sendable {
         return Answer(status: transfer.status, fields: transfer.fields, body: content.bytes)
     }
 
-    /// Parsing the system's file takes tens of milliseconds on the thread that all requests share, so no connection does it for itself.
+    /// Sets the certificate authorities that a transfer trusts.
+    ///
+    /// Parsing the system's bundle takes tens of milliseconds on the thread that all requests share, so no connection
+    /// does it for itself.
     private func setAuthorities(of transfer: Transfer) {
         if !authority.isEmpty {
             // Takes the place of the system's file. The system's folder stays, from which only the authority that is needed is read.
@@ -99,7 +102,7 @@ extension Transfer {
         return HTTPResponse.Status(code: code)
     }
 
-    /// Of the last head: one that only says «go on» does not count.
+    /// The headers of the final response; those of a `100 Continue` do not count.
     fileprivate var fields: HTTPFields {
         var fields = HTTPFields()
         var last: UnsafeMutablePointer<curl_header>?
@@ -114,6 +117,6 @@ extension Transfer {
 }
 
 extension Duration {
-    /// At least one: for libcurl, none is without a limit.
+    /// The duration in milliseconds, at least one: libcurl takes zero for no limit.
     fileprivate var milliseconds: Int { max(1, Int((self / .milliseconds(1)).rounded(.up))) }
 }

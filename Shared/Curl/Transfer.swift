@@ -10,7 +10,7 @@ final class Transfer: @unchecked Sendable {
     /// libcurl writes here what went wrong.
     private let reason: UnsafeMutablePointer<CChar>
 
-    /// libcurl's own start, once and before any handle.
+    /// Whether libcurl's global initialization succeeded; it runs once, before any handle is made.
     private static let isStarted: Bool = curl_global_init(Int(CURL_GLOBAL_DEFAULT)) == CURLE_OK
 
     init() throws(HTTPFailure) {
@@ -39,7 +39,7 @@ final class Transfer: @unchecked Sendable {
         curl_easy_set_pointer(handle, option, list)
     }
 
-    /// What is sent behind the head.
+    /// Sets the request's body.
     func send(_ body: Data) {
         set(CURLOPT_POSTFIELDSIZE, body.count)
         // A byte more than is sent, because no address at all would mean no body; libcurl copies it.
@@ -48,7 +48,7 @@ final class Transfer: @unchecked Sendable {
         }
     }
 
-    /// Keeps what comes in, up to a size; more ends the transfer with `CURLE_WRITE_ERROR`.
+    /// Collects received bytes up to a size; more ends the transfer with `CURLE_WRITE_ERROR`.
     @discardableResult
     func gather(_ function: CURLoption, _ context: CURLoption, upTo most: Int) -> Gathering {
         let gathering = Gathering(most: most)
@@ -65,14 +65,14 @@ final class Transfer: @unchecked Sendable {
         return gathering
     }
 
-    /// Why it failed, in libcurl's words.
+    /// Returns libcurl's message for a failed transfer.
     func reason(_ outcome: CURLcode) -> String {
         let text = String(cString: reason)
         return text.isEmpty ? String(cString: curl_easy_strerror(outcome)) : text
     }
 }
 
-/// What comes in, up to a size.
+/// A buffer of received bytes with a maximum size.
 final class Gathering {
     private(set) var bytes = Data()
     private let most: Int

@@ -8,7 +8,7 @@ final class Transfers: Sendable {
 
     private typealias Waiter = CheckedContinuation<CURLcode, any Error>
 
-    /// What the thread has not heard of yet.
+    /// The started and cancelled transfers that the thread has not picked up yet.
     private struct News {
         var begun: [(transfer: Transfer, waiter: Waiter)] = []
         var givenUp: [Transfer] = []

@@ -2,9 +2,9 @@ import Crypto
 import CryptoExtras
 import Foundation
 
-/// By what mail servers know that a letter is from its sender's domain: DKIM (RFC 6376), `rsa-sha256` over relaxed header and body.
+/// A key that signs letters with DKIM (RFC 6376): `rsa-sha256` over relaxed header and body.
 ///
-/// The public half stands in the domain's DNS, under the selector.
+/// Its public half is in the domain's DNS, under the selector.
 public struct DomainKey: Sendable {
     private let key: _RSA.Signing.PrivateKey
     private let selector: String
@@ -17,14 +17,14 @@ public struct DomainKey: Sendable {
         self.selector = selector
     }
 
-    /// The text of the DNS record that belongs to it.
+    /// The text of the DNS record with the public key.
     public var record: String { "v=DKIM1; k=rsa; p=\(key.publicKey.derRepresentation.base64EncodedString())" }
 
-    /// The header line that stands above the others.
+    /// Returns the `DKIM-Signature` header line, which goes above the others.
     ///
     /// - Parameters:
     ///   - lines: all other header lines, none of them twice; all are signed.
-    ///   - moment: the letter's own.
+    ///   - moment: the letter's date.
     func signature(of lines: [String], _ body: String, for domain: String, at moment: Date) throws -> String {
         let names = lines.map { $0.prefix { $0 != ":" }.lowercased() }
         let digest = Data(SHA256.hash(data: Data(Self.relaxed(body: body).utf8))).base64EncodedString()
@@ -37,21 +37,23 @@ public struct DomainKey: Sendable {
         return line + Self.folded(signature.rawRepresentation.base64EncodedString())
     }
 
-    /// RFC 6376, 3.4.2.
+    /// Returns a header line in relaxed canonical form (RFC 6376, 3.4.2).
     static func relaxed(header line: String) -> String {
         let name = line.prefix { $0 != ":" }
         let value = line.dropFirst(name.count + 1).split { $0.isWhitespace }.joined(separator: " ")
         return "\(name.lowercased().trimmingCharacters(in: .whitespaces)):\(value)"
     }
 
-    /// RFC 6376, 3.4.4, for a body that has no spaces at the end of a line and no two in a row: the parts of a letter are in base 64.
+    /// Returns a body in relaxed canonical form (RFC 6376, 3.4.4).
+    ///
+    /// The body must have no spaces at the end of a line and no two in a row, as holds for a letter's base 64 parts.
     static func relaxed(body: String) -> String {
         var end = body.utf8.endIndex
         while end > body.utf8.startIndex, [13, 10].contains(body.utf8[body.utf8.index(before: end)]) { end = body.utf8.index(before: end) }
         return end == body.utf8.startIndex ? "" : String(body[..<end]) + "\r\n"
     }
 
-    /// No line is longer than 78.
+    /// Folds a text so that no header line is longer than 78 characters.
     private static func folded(_ text: String) -> String {
         var rest = text[...]
         var lines = [String]()

@@ -1,7 +1,7 @@
 import Foundation
 
 extension Letter {
-    /// In no line of base 64.
+    /// The MIME boundary, which cannot occur in a line of base 64.
     private static let boundary = "=_zvonok"
 
     /// All header lines, folded ones in one piece.
@@ -14,9 +14,9 @@ extension Letter {
         ] + fields.map { "\($0.name): \(HeaderText.field($0.value))" }
     }
 
-    /// As it goes to the mail server.
+    /// Returns the MIME message that is sent to the mail server.
     ///
-    /// - Parameter key: by which the sender's domain is known.
+    /// - Parameter key: the DKIM key of the sender's domain; nil leaves the message unsigned.
     func message(signedBy key: DomainKey?) throws -> Data {
         let body =
             part(text, "text/plain; charset=utf-8") + part(html, "text/html; charset=utf-8") + "--\(Self.boundary)--\r\n"
@@ -25,7 +25,7 @@ extension Letter {
         return Data((lines.joined(separator: "\r\n") + "\r\n\r\n" + body).utf8)
     }
 
-    /// Cyrillic is shorter in base 64 than in quoted-printable, which would triple it.
+    /// Returns a MIME part in base 64, since quoted-printable would triple the size of Cyrillic.
     private func part(_ text: String, _ type: String) -> String {
         let lines: Data.Base64EncodingOptions = [.lineLength76Characters, .endLineWithCarriageReturn, .endLineWithLineFeed]
         let content = Data(text.utf8).base64EncodedString(options: lines)

@@ -2,10 +2,9 @@ import CCurl
 import Executors
 import Foundation
 
-/// Reads a mailbox over POP3 (RFC 1939) and empties it: each letter is deleted once it was taken.
+/// Reads a mailbox over POP3 (RFC 1939) and deletes each letter once it is handled.
 ///
-/// A server deletes when it is said goodbye. What a broken connection left there comes again, so whoever takes letters must not
-/// mind a repeat.
+/// The server deletes only at `QUIT`. After a broken connection letters come again, so handlers must be idempotent.
 public actor MailCollector {
     private let url: String
     private let user: String
@@ -30,12 +29,12 @@ public actor MailCollector {
         self.authorityFile = authorityFile
     }
 
-    /// Hands over what is there, oldest first.
+    /// Passes the mailbox's letters to `take`, oldest first, and deletes them.
     ///
     /// - Parameters:
-    ///   - most: the most letters of one visit.
-    ///   - take: nil leaves the letter in the mailbox; what throws leaves the letter and those after it in the mailbox.
-    /// - Returns: for how many letters `take` gave true.
+    ///   - most: the maximum number of letters in one call.
+    ///   - take: returning nil leaves the letter in the mailbox; throwing leaves it and those after it.
+    /// - Returns: for how many letters `take` returned true.
     public func collect(most: Int = 500, _ take: @Sendable (Data) async throws -> Bool?) async throws -> Int {
         guard let handle = begin() else { throw MailFailure.unreachable("libcurl could not be started") }
         // Says goodbye, by which the server deletes.
@@ -52,7 +51,7 @@ public actor MailCollector {
         return count
     }
 
-    /// What libcurl has been answered; written by the one call that it is made for.
+    /// The buffer into which libcurl writes the response to one request.
     private final class Answer {
         var data = Data()
     }

@@ -7,7 +7,7 @@ public struct DeliveryStatus: Sendable, Equatable {
     public let subject: Int
     public let detail: Int
 
-    /// The first one in a text. The numbers of an IP address are none.
+    /// Parses the first status code in a text; the numbers of an IP address are not taken for one.
     public init?(in text: String) {
         for word in text.split(whereSeparator: { !$0.isASCII || !($0.isNumber || $0.isLetter || $0 == ".") }) {
             let parts = word.split(separator: ".")
@@ -31,7 +31,7 @@ public enum MailDiagnosis: String, Sendable {
     case troubledMailbox
     /// This letter is too large or malformed; another one may well arrive.
     case content
-    /// The sender has sent too much.
+    /// The sender has exceeded a sending limit.
     case limit
     /// The sender or his letters are taken for spam.
     case spam
@@ -57,7 +57,7 @@ public enum MailDiagnosis: String, Sendable {
         }
     }
 
-    /// With those that RFC 4954, 7293, 7372 and 7505 added. Nil where a status is used for anything.
+    /// Diagnoses by a status code, including those of RFC 4954, 7293, 7372 and 7505; nil for a too general code.
     private init?(status: DeliveryStatus) {
         switch (status.subject, status.detail) {
         case (1, 7), (1, 8): self = .sender
@@ -71,7 +71,9 @@ public enum MailDiagnosis: String, Sendable {
         }
     }
 
-    /// In small letters, each between single spaces. Addresses, hosts and links are left out: they may hold any word.
+    /// Returns an answer's words in lower case, each between single spaces.
+    ///
+    /// Addresses, hosts and links are left out: they may hold any word.
     private static func words(of answer: String) -> String {
         let kept = answer.lowercased().split { $0.isWhitespace || "<>()[]:;,".contains($0) }.filter { word in
             let isName = word.contains("@") || word.contains("/") || word.split(separator: ".").count > 1 && !word.contains("..")
@@ -83,7 +85,7 @@ public enum MailDiagnosis: String, Sendable {
 
     private typealias Phrases = [(diagnosis: MailDiagnosis, phrases: [String])]
 
-    /// A phrase is found inside words too, unless it has a space at that end.
+    /// Returns the first diagnosis with a phrase in `words`. A phrase matches inside a word unless a space bounds it.
     private static func first(of table: Phrases, in words: String) -> MailDiagnosis? {
         table.first { $0.phrases.contains(where: words.contains) }?.diagnosis
     }

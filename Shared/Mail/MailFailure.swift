@@ -2,7 +2,7 @@
 public enum MailFailure: Error, Sendable, Equatable, CustomStringConvertible {
     /// The server refuses this letter to this address (5xx). ``MailDiagnosis`` says whether it gave a reason that will hold.
     case refused(code: Int, text: String)
-    /// The server does not take letters from us (5xx), whatever they say: they wait until the operator has mended it.
+    /// The server accepts no letters from us (5xx), whatever their content: they wait until the operator has fixed it.
     case unwelcome(code: Int, text: String)
     /// The server says that we send spam or too much (5xx). That passes, and asking again soon prolongs it.
     case blocked(code: Int, text: String)
@@ -34,14 +34,14 @@ public enum MailFailure: Error, Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// A refusal for good (5xx), and what it was the answer to.
+/// A permanent refusal (5xx), with the SMTP step that it answered.
 ///
-/// Only a refusal of the recipient or the content may end a letter. The step alone does not tell them: servers like Postfix keep
-/// what they have against our name, our address or our password until the recipient is named. ``MailDiagnosis`` tells most. In doubt
-/// it is about us: a letter that waits in vain is repeated, one that is dropped is lost.
+/// Only a refusal of the recipient or the content may end a letter. The step alone does not identify these: servers
+/// like Postfix delay objections to our name, address or password until the recipient is named. ``MailDiagnosis``
+/// decides most cases. In doubt the fault counts as ours: a waiting letter is retried, a dropped one is lost.
 struct MailRefusal: Equatable {
     enum Step: Equatable {
-        /// Greeting, our name, TLS, our password.
+        /// The session's start: greeting, `EHLO`, TLS and authentication.
         case door
         case sender, recipient, content
     }

@@ -1,8 +1,8 @@
 import Kernel
 
-/// What a message may say: sums and counts within the ranges of `Kernel`, texts without the character 0.
+/// Validates a message's values: sums and counts within the ranges of `Kernel`, texts without U+0000.
 enum MessageRanges {
-    /// Looks at every value, which is slow: it is for messages that the quick way has left alone.
+    /// Checks every value by reflection, which is slow: it is for messages that the quick decoder did not handle.
     ///
     /// - Throws: ``Unacceptable`` that names the first value beyond its range.
     static func check(_ value: Any, called path: String) throws {

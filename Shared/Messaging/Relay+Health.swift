@@ -4,33 +4,35 @@ import Postgres
 import RabbitMQ
 import Synchronization
 
-/// What health asks about: how long something has been waiting, and who or what is in its way.
+/// The relay's health check: how long the outbox has been waiting, and what blocks it.
 extension Relay {
-    /// A message that another copy has not sent after so many seconds makes this one ask who that is.
+    /// After a message has waited this many seconds for another instance to send it, this one looks for that instance.
     private static let longWait: TimeInterval = 10
 
-    /// What is known of it.
+    /// What the relay knows about its own health.
     struct Standing {
-        /// When the oldest row was said that has not left.
+        /// When the oldest unsent row was written to the outbox.
         var oldest: Date?
-        /// Since when every look into the outbox has failed.
+        /// Since when every read of the outbox has failed.
         var failingSince: Date?
-        /// Why the last look failed, when that was the database's doing.
+        /// Why the last read of the outbox failed, if the database was the cause.
         var databaseFailure: String?
         /// Since when the database's answer is awaited.
         var askingSince: Date?
         var obstacle: String?
-        /// Nil until the database has been asked.
+        /// Whether database connections keep their server sessions; nil until that has been checked.
         var keepsSessions: Bool?
     }
 
-    /// How long the oldest unsent row has been waiting, also one that was put off, and whichever copy is the one that sends; or for how
-    /// long nobody could look: the health of the service. Nil when there is none.
+    /// How long the outbox has been stuck, for the health check; nil when it is not.
+    ///
+    /// This is the age of the oldest unsent row, even a postponed one and whichever instance sends, or the time for
+    /// which the outbox could not be read.
     public var oldestAge: TimeInterval? {
         standing.withLock { [$0.oldest, $0.failingSince].compactMap(\.self).min() }.map { Date().timeIntervalSince($0) }
     }
 
-    /// Why it waits, and what to do about it.
+    /// Why the outbox is not being sent, and what the operator can do about it.
     public var obstacle: String {
         let known = standing.withLock { $0 }
         if known.keepsSessions != false {
@@ -47,10 +49,10 @@ extension Relay {
         }
     }
 
-    /// Whether the database keeps this service's sessions; without them nothing can be relied on to leave.
+    /// Whether database connections keep their server sessions; without that the outbox is not reliably sent.
     public var keepsSessions: Bool { standing.withLock { $0.keepsSessions != false } }
 
-    /// Notes how a turn ended.
+    /// Records the error of a pass over the outbox, or its success.
     func note(failure: (any Error)?) {
         standing.withLock { standing in
             standing.failingSince = failure == nil ? nil : standing.failingSince ?? Date()
@@ -58,7 +60,7 @@ extension Relay {
         }
     }
 
-    /// Publishes; all other time of a turn is the database's.
+    /// Publishes messages to the broker; all other time of a pass counts as waiting for the database.
     func publish(_ messages: [BrokerMessage]) async throws {
         standing.withLock { standing in
             standing.askingSince = nil
@@ -70,7 +72,9 @@ extension Relay {
         try await publisher.publish(messages)
     }
 
-    /// Says once, and to health for good, that the right to send may be lost at any moment.
+    /// Checks once that connections keep their sessions; if not, the sender's lock may be lost at any moment.
+    ///
+    /// That is logged once and stays in the health report.
     func verifySessions() async throws {
         guard standing.withLock({ $0.keepsSessions }) == nil else { return }
         do {
@@ -85,7 +89,7 @@ extension Relay {
         }
     }
 
-    /// Asks who holds the right to send while a message waits for long: a copy that hangs, or the session of one that is gone.
+    /// Records which session holds the sender's lock when a message has waited long: an instance that hangs or is gone.
     func findHolder(since first: Date?) async throws {
         guard let first, Date().timeIntervalSince(first) > Self.longWait else { return note(obstacle: nil) }
         let found = try await database.rows(
@@ -105,7 +109,7 @@ extension Relay {
             })
     }
 
-    /// Keeps what is known to be in the way; that sessions are not kept stays so.
+    /// Records what blocks the outbox; a report that sessions are not kept is never replaced.
     func note(obstacle: String?) {
         standing.withLock { if $0.keepsSessions != false { $0.obstacle = obstacle } }
     }

@@ -2,19 +2,19 @@ public import Foundation
 import Kernel
 import Synchronization
 
-/// Wakes whoever waits for something to change, in every copy of a service.
+/// Wakes the tasks that wait for a change, in every instance of a service.
 ///
-/// A transaction notes what it is about to change; after its commit that is told: to those who wait in this process at once, to the other
-/// copies by notifications. A lost notification only delays a waiter until it next reads the database.
+/// A transaction notes what it is about to change. After its commit, waiters in this process are woken at once, and
+/// other instances by notifications. A lost notification only delays a waiter until it next reads the database.
 public final class CommittedChanges: Sendable {
     private struct State {
         /// What transactions are about to change.
         var noted: Set<UUID> = []
-        /// By the thing that is waited for, nil for any.
+        /// The waiters' callbacks, by the id that they wait for; under nil are those that wait for any change.
         var waiting: [UUID?: [UUID: @Sendable () -> Void]] = [:]
     }
 
-    /// A notification carries 8000 bytes; an identifier and its comma take 37.
+    /// The maximum number of ids in a notification: it carries 8000 bytes, and an id with its comma takes 37.
     private static let maximumPerNotification = 200
 
     public let channel: String
@@ -82,9 +82,9 @@ public final class CommittedChanges: Sendable {
 
     // MARK: - Waiting
 
-    /// A tick for every change of a thing from now on, or of anything; ticks that nobody took are one.
+    /// Returns a stream that yields on each later change of a thing, or of anything; unread ticks are coalesced.
     ///
-    /// - Parameter beginsNow: whether the first comes at once.
+    /// - Parameter beginsNow: whether the stream also yields at once.
     public func changes(of thing: UUID? = nil, beginsNow: Bool = false) -> AsyncStream<Void> {
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let place = add(thing) { continuation.yield() }
@@ -93,10 +93,10 @@ public final class CommittedChanges: Sendable {
         return stream
     }
 
-    /// For a wait that has an end: made before the change is asked for, so that one that comes at once is not missed.
+    /// Returns a waiter for timed waits. Create it before requesting the change, so that a quick one is not missed.
     public func waiter(for thing: UUID) -> Waiter { Waiter(self, thing) }
 
-    /// Waits for a thing as long as it lives.
+    /// A subscription to the changes of one thing, which ends when the object is released.
     public final class Waiter: Sendable {
         private let changes: CommittedChanges
         private let thing: UUID

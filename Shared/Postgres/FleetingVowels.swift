@@ -3,7 +3,7 @@
 /// Postgres's stemmer only cuts endings off, so it gives such a noun two stems. A search asks for the other one as well.
 enum FleetingVowels {
     private static let vowels = Set("аеиоуыэюя")
-    /// The longest first.
+    /// The case endings of nouns, the longest first.
     private static let endings = [
         "ами", "ями", "ах", "ях", "ам", "ям", "ов", "ев", "ей", "ом", "ем", "ой", "а", "я", "у", "ю", "ы", "и", "е", "о",
     ]
@@ -25,7 +25,7 @@ enum FleetingVowels {
         return withVowel(Array(stem))
     }
 
-    /// «танец» gives «танц», «конек» also «коньк», «боец» «бойц».
+    /// Returns a word's stems without its fleeting vowel: «танец» gives «танц», «конек» also «коньк», «боец» «бойц».
     private static func withoutVowel(_ word: [Character]) -> [String] {
         let letters = word.last == "ь" ? word.dropLast() : word[...]
         guard let final = letters.last, finals.contains(final), let vowel = letters.dropLast().last else { return [] }
@@ -37,7 +37,7 @@ enum FleetingVowels {
         return links.map { "\(String(root))\($0)\(final)\(rest)" }
     }
 
-    /// «кружк» gives «кружок» and «кружек», «коньк» «конек», «огн» also «огонь».
+    /// Returns a stem's forms with a fleeting vowel: «кружк» gives «кружок» and «кружек», «огн» also «огонь».
     private static func withVowel(_ stem: [Character]) -> [String] {
         guard let final = stem.last, finals.contains(final), let before = stem.dropLast().last, !vowels.contains(before) else { return [] }
         let isLinked = "ьй".contains(before)

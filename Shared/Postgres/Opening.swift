@@ -1,11 +1,11 @@
 import CLibPQ
 import Foundation
 
-/// Opens libpq's connections: with what the operator wrote, and with limits on everything that could otherwise wait for ever.
+/// Opens libpq connections with the operator's parameters, and with timeouts on all that could wait for ever.
 enum Opening {
-    /// After so many seconds of silence both ends ask whether the other is still there.
+    /// The idle seconds after which both ends send TCP keepalives.
     private static let silence = 10
-    /// So many milliseconds without an answer end the connection, here and at the server.
+    /// The TCP user timeout in milliseconds, on our side and at the server.
     private static let patience = 15_000
 
     /// An open connection; its owner finishes it.
@@ -74,20 +74,20 @@ enum Opening {
         throw PostgresError(sqlState: code ?? "08001", message: message, whileConnecting: true)
     }
 
-    /// What libpq says last about a connection.
+    /// Returns libpq's last error message for a connection.
     static func complaint(of handle: OpaquePointer) -> String {
         String(cString: PQerrorMessage(handle)).trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    /// Whether the server itself said it: a severity in its language, a colon and two spaces.
+    /// Returns whether a message comes from the server: a severity in its language, a colon and two spaces.
     private static func isServers(_ message: String) -> Bool { message.contains(":  ") }
 
-    /// The first code of an answer in which the server's codes stand: `FATAL:  53300: …`, `ВАЖНО:  53300: …`.
+    /// Returns the first SQLSTATE in a verbose error message: `FATAL:  53300: …`, `ВАЖНО:  53300: …`.
     static func sqlState(in message: String) -> String? {
         message.firstMatch(of: #/:  ([0-9A-Z]{5}): /#).map { String($0.output.1) }
     }
 
-    /// What libpq is told: the operator's words, and ours where he says nothing.
+    /// Returns libpq's connection parameters: the operator's, and our defaults for those that he has not set.
     static func parameters(of configuration: DatabaseConfiguration) throws(PostgresError) -> [String: String] {
         var all = [
             "connect_timeout": "5", "keepalives_idle": "\(silence)", "keepalives_interval": "5", "keepalives_count": "3",
@@ -107,12 +107,12 @@ enum Opening {
         return all
     }
 
-    /// The server's settings for these sessions.
+    /// Returns the server settings for our sessions.
     ///
-    /// Its own question whether we are still there comes after two hours by default; for so long it would keep the locks of a session
-    /// whose machine or network is gone, the right to send what was said among them. It compiles no statement to machine code: for those of
-    /// a few milliseconds that takes a hundred more. A page that is read out of order costs little more than the next one, in memory and on
-    /// an SSD: at the default of four times as much the planner reads all schools' rows of a table rather than one school's by an index.
+    /// The server's default keepalive comes after two hours; until then it would keep the locks of a session whose
+    /// machine or network is gone, the outbox sender's lock among them. JIT is off: it adds a hundred milliseconds to
+    /// statements that take a few. A random page costs little more than a sequential one, in memory and on an SSD: at
+    /// the default cost of 4 the planner scans all schools' rows of a table rather than one school's by an index.
     private static func settings(of configuration: DatabaseConfiguration) -> [(String, String)] {
         var settings = [
             ("statement_timeout", "\(configuration.statementTimeout.milliseconds)"), ("idle_in_transaction_session_timeout", "30000"),

@@ -12,7 +12,7 @@ public protocol ReadMemory: AnyObject {
 }
 
 extension Transaction {
-    /// This read's notes of a kind. A transaction that may write remembers nothing: each call gives it empty ones.
+    /// Returns this read's cache of a type. A transaction that may write caches nothing: each call gets an empty one.
     public func memory<Notes: ReadMemory>(_ kind: Notes.Type) -> Notes { connection.remembered?.notes(kind) ?? Notes() }
 }
 
@@ -39,7 +39,7 @@ final class RememberedAnswers {
 
     deinit { forget() }
 
-    /// Whether a statement's answer depends on its values and the snapshot alone, as far as its text tells.
+    /// Returns whether a statement's result depends only on its values and the snapshot, as far as its text shows.
     static func isSteady(_ text: String) -> Bool {
         let small = text.lowercased()
         let isQuery = ["select", "with", "("].contains { small.drop(while: \.isWhitespace).hasPrefix($0) }
@@ -48,7 +48,7 @@ final class RememberedAnswers {
 
     func result(of question: Question) -> OpaquePointer? { results[question] }
 
-    /// Takes a result over and clears it in the end; false when there is no room, and the result stays the caller's.
+    /// Caches a result and takes ownership of it; returns false when there is no room, and the caller still owns it.
     func keep(_ result: OpaquePointer, for question: Question) -> Bool {
         let needed = Int(PQresultMemorySize(result)) + question.bytes.count
         guard size + needed <= Self.mostBytes else { return false }

@@ -43,7 +43,7 @@ final class NamedResult {
         let serverType: PostgresType
     }
 
-    /// Nil once libpq has it back: a row that was kept must not read freed memory.
+    /// The libpq result; nil once it is released, so that an escaped row does not read freed memory.
     private var result: OpaquePointer?
     private var lookups: [Lookup] = []
     /// The lookup that is probably wanted next.

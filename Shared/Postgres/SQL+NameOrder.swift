@@ -8,7 +8,7 @@ extension SQL {
         nameOrder(text: "\(table).surname || ' ' || \(table).given_name || coalesce(' ' || \(table).patronymic, '')")
     }
 
-    /// The same for an expression that gives a name in one piece.
+    /// Returns what to `order by` for an SQL expression that gives a full name, to sort as `NameOrder` does.
     public static func nameOrder(text: SQL) -> SQL {
         let letters = NameOrder.translation
         return "translate(normalize(\(text)), \(letters.from), \(letters.to)) collate \"C\""

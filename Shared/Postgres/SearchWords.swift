@@ -14,7 +14,7 @@ public enum SearchWords {
         return "(to_tsvector('russian', \(words)) || to_tsvector('simple', \(words)))"
     }
 
-    /// Further words of a query are ignored.
+    /// The maximum number of words in a query; further ones are ignored.
     private static let maximumWords = 12
 
     /// The `tsquery` that finds texts with all the words, or words that begin so; nil when none was typed.
@@ -32,7 +32,9 @@ public enum SearchWords {
         }
     }
 
-    /// Whether a name has all the words, or words that begin so. It is asked of every name, so only the beginning of a long text counts.
+    /// Returns whether each word of `text` begins a word of `name`.
+    ///
+    /// It runs for every name, so only the beginning of a long text counts.
     public static func match(_ text: String, in name: String) -> Bool {
         let wanted = of(String(text.prefix(200)))
         let there = of(name)

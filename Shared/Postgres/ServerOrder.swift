@@ -10,13 +10,13 @@ struct Server: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Server {
-    /// The one that libpq has chosen.
+    /// Creates the server that a libpq connection is connected to.
     init(of handle: OpaquePointer) {
         self.init(host: PQhost(handle).map { String(cString: $0) } ?? "", port: PQport(handle).map { String(cString: $0) } ?? "")
     }
 }
 
-/// In which order this process tries the servers of a connection string: first the one that let it in last, last one that fell silent.
+/// The order in which this process tries a connection string's servers: the last connected first, silent ones last.
 ///
 /// libpq always begins with the first, so after a failover every new connection would wait out `connect_timeout` there.
 enum ServerOrder {
@@ -29,7 +29,7 @@ enum ServerOrder {
 
     static func noteSilent(_ server: Server) { ranks.withLock { $0[server] = -1 } }
 
-    /// libpq's parameters with their lists of hosts, addresses and ports in that order.
+    /// Returns libpq's parameters with their lists of hosts, addresses and ports sorted by rank.
     static func sorted(_ parameters: [String: String]) -> [String: String] {
         func list(_ key: String) -> [String] {
             parameters[key]?.split(separator: ",", omittingEmptySubsequences: false).map(String.init) ?? []

@@ -1,8 +1,9 @@
 import CLibPQ
 import Dispatch
 
-/// A pooler gives every transaction another session of the server, so nothing that belongs to a session holds: the right to send what
-/// was said, listening, prepared statements.
+/// The error that a pooler gives each transaction another server session.
+///
+/// Nothing that belongs to a session works then: the outbox sender's lock, `LISTEN`, prepared statements.
 public struct SessionsNotKept: Error, Sendable, CustomStringConvertible {
     public var description: String {
         """
@@ -13,9 +14,9 @@ public struct SessionsNotKept: Error, Sendable, CustomStringConvertible {
 }
 
 extension Database {
-    /// Looks whether a connection of ours is a session of the server for as long as it lasts.
+    /// Checks that a connection keeps one server session for as long as it lasts.
     ///
-    /// - Throws: ``SessionsNotKept`` when it is not; ``PostgresError`` when that could not be found out.
+    /// - Throws: ``SessionsNotKept`` when it does not; ``PostgresError`` when that could not be found out.
     public func verifySessions() async throws {
         let configuration = configuration
         // Connecting blocks.
@@ -40,7 +41,7 @@ extension Database {
         }
     }
 
-    /// The number of the server's session that answers.
+    /// Returns the process id of the server session that answers on a connection.
     private static func session(of connection: Opening.Opened) throws(PostgresError) -> Int32 {
         let result = connection.execute("select pg_backend_pid()")
         defer { PQclear(result) }

@@ -16,7 +16,7 @@ public final class StatementLog: Sendable {
 
     public init() {}
 
-    /// With their values, in the order in which they were sent.
+    /// The recorded statements with their values, in the order in which they were sent.
     public var statements: [SQL] { sent.withLock { $0 } }
 
     /// Runs the work and notes what its task and the tasks that it starts send, to whichever database.

@@ -57,7 +57,7 @@ final class Deadline: Sendable {
         return try call()
     }
 
-    /// What to report in place of libpq's words, when it was we who ended the connection.
+    /// The error to report instead of libpq's when the watchdog ended the connection; otherwise nil.
     var error: PostgresError? {
         guard state.withLock({ $0.hasExpired }) else { return nil }
         return PostgresError(sqlState: "08006", message: "the server at \(server) has stopped answering")

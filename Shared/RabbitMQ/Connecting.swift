@@ -2,12 +2,12 @@ import CRabbitMQ
 import Glibc
 
 extension Connection {
-    /// Connects to the first of the broker's nodes and addresses that lets us in. Blocks, for at most a few times `connectTimeout`
-    /// at each.
+    /// Connects to the first of the broker's nodes and addresses that accepts the connection.
     ///
-    /// librabbitmq goes on to the next address only when nobody listens at one, and gives all of them together the time of one.
+    /// It blocks for at most a few times `connectTimeout` at each. librabbitmq goes on to the next address only when
+    /// nobody listens at one, and gives all of them together the time of one.
     ///
-    /// - Throws: `BrokerError`; of several the one that says most: who answered and refused, before who did not answer.
+    /// - Throws: the most informative `BrokerError`: a node's refusal is preferred to a node's silence.
     static func open(_ configuration: BrokerConfiguration, purpose: String) throws -> Connection {
         var failure: BrokerError?
         for node in FailedNodes.last(among: configuration.nodes) {

@@ -3,7 +3,7 @@ import Synchronization
 /// The broker's nodes that have failed this process lately. All its connections try those last: a frozen node accepts a connection and
 /// says nothing, so each attempt there costs `connectTimeout`.
 enum FailedNodes {
-    /// After this a node has its place in the operator's order again.
+    /// How long after its failure a node is tried last.
     private static let memory: Duration = .seconds(60)
     private static let lastFailures = Mutex<[BrokerConfiguration.Node: ContinuousClock.Instant]>([:])
 
@@ -13,7 +13,7 @@ enum FailedNodes {
         lastFailures.withLock { $0[node] = .now }
     }
 
-    /// The others in their order, then those that have failed, the latest last.
+    /// Returns the nodes in the order to try: the healthy as given, then the recently failed, the latest failure last.
     static func last(among nodes: [BrokerConfiguration.Node]) -> [BrokerConfiguration.Node] {
         let forgotten = ContinuousClock.now - memory
         let failures = lastFailures.withLock { $0 }

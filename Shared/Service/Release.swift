@@ -1,5 +1,7 @@
 /// The release that these programs belong to.
 public enum Release {
-    /// Raise it with the first change after a release: copies and services tell each other apart by it.
+    /// The release's version, by which instances and services tell each other apart.
+    ///
+    /// Raise it with the first change after a release.
     public static let version: String = "0.4.0"
 }

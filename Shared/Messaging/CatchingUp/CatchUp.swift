@@ -33,7 +33,7 @@ public struct CatchUp: Sendable {
         try NeededState.forgetAll(but: [], in: transaction)
     }
 
-    /// Lets one copy at a time ask and announce.
+    /// Takes the transaction's lock that lets one instance at a time request states and announce itself.
     static func lock(in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended('zvonok catching up ' || current_schema(), 0))")
     }

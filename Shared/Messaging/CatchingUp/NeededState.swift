@@ -25,10 +25,10 @@ public struct NeededState: Sendable {
 
     var state: String { subscription.name }
     var owner: String { String(state.prefix { $0 != "." }) }
-    /// Schools, classes and people, which the handlers of other states look up.
+    /// Whether this need is fetched before the others: schools, classes and people, which other handlers look up.
     var comesFirst: Bool { queue.hasSuffix(".directory") && owner == "identity" }
 
-    /// Its name in the table `republished` and in the log.
+    /// The need's name in the table `republished` and in the log.
     public var key: String { "\(queue)/\(state)" }
     private var isThis: SQL { "queue = \(queue) and state = \(state)" }
 
@@ -66,7 +66,7 @@ public struct NeededState: Sendable {
             """)
     }
 
-    /// Starts from the first page.
+    /// Resets the need's progress, so that fetching starts from the first page.
     func begin(in transaction: borrowing Transaction) throws {
         try transaction.pipeline([
             "delete from needed_state where \(isThis)",
@@ -88,7 +88,7 @@ public struct NeededState: Sendable {
         if let request { try outbox.send(request, toPeer: owner, in: transaction) }
     }
 
-    /// Marks the need as done once all that was sent is applied or parked, and ends the copies that the owner does not have.
+    /// Marks the need as done once all sent states are applied or dead-lettered, and ends local copies the owner lacks.
     ///
     /// - Returns: how many states were sent and how many of them were not applied; nil while some are under way.
     func finish(in transaction: borrowing Transaction) throws -> (sent: Int, missing: Int)? {

@@ -5,7 +5,9 @@ public import Postgres
 /// One of the services, as it has last announced itself to the others.
 public struct Peer: Codable, Sendable, Equatable {
     public let service: String
-    /// The version of all its copies. Nil when it has never started, or is older than 0.4.0, which is the first to announce itself.
+    /// The version of all the service's instances.
+    ///
+    /// Nil when it has never started, or is older than 0.4.0, which is the first to announce itself.
     public let version: String?
     /// By the name of a state, the revision at which the service can send it.
     let revisions: [String: Int]
@@ -25,13 +27,13 @@ public struct Peer: Codable, Sendable, Equatable {
         }
     }
 
-    /// Lists every service that has announced nothing yet, without a version.
+    /// Inserts a row without a version for every service that has not announced itself yet.
     public static func expectAll(in transaction: borrowing Transaction) throws {
         let services: [String] = EventCatalogue.publishers.map(\.service)
         try transaction.execute("insert into peer (service) select unnest(\(services)) on conflict do nothing")
     }
 
-    /// Returns whether it differs from what was stored.
+    /// Stores the announcement, and returns whether it differs from the stored one.
     @discardableResult
     func store(in transaction: borrowing Transaction) throws -> Bool {
         try transaction.execute(

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 
 extension Hearing {
-    /// The queue in which a service hears the others' announcements and their requests for its states.
+    /// The consumer of other services' announcements and of their requests for this service's states.
     ///
     /// The routing key is `SENDER.peers.RECEIVER`, or `SENDER.peers.all`.
     public static func peers(of service: String, republications: [Republication]) -> Hearing {
@@ -31,7 +31,7 @@ extension PeerAnnounced {
 }
 
 extension StatesRequested {
-    /// Sends the page and its marker. The owner remembers nothing: each request says where to go on.
+    /// Sends the requested page of states, then a `StatesSent`. The owner stores no cursor: each request carries it.
     fileprivate func answer(from republications: [Republication], in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard let sendPage = republications.first(where: { $0.name == state })?.sendPage else {
             throw Unacceptable("\(outbox.service) owns no state \(state)")
@@ -46,7 +46,9 @@ extension StatesRequested {
         try outbox.republish([marker], to: target, run: run, in: transaction)
     }
 
-    /// Asking gives a service no more than the catalogue does: names of people must not pass through a queue of Ledger's.
+    /// Whether the event catalogue does not let the requesting service consume this state.
+    ///
+    /// Names of people, for example, must not pass through a queue of Ledger's.
     private var isForbidden: Bool {
         let listener = EventCatalogue.listeners.first { queue.hasPrefix($0.service + ".") }
         return listener?.facts.contains { $0.name == state } != true

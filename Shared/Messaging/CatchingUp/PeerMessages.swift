@@ -3,13 +3,13 @@ import Foundation
 
 private let nobody = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
-/// A service tells the others its version, what it can send, and whom it waits for.
+/// A service announces its version, the states that it can send, and the services that it waits for.
 struct PeerAnnounced: Event {
     static let name = "messaging.peer.announced.v1"
     let peer: Peer
     /// The sender has just started or was restored, and wants the others' announcements in return.
     let wantsAnswer: Bool
-    /// The same for all, so that they leave the outbox in order.
+    /// The same id for all announcements, so that they leave the outbox in order.
     var aggregate: UUID { nobody }
     static var example: PeerAnnounced {
         PeerAnnounced(peer: Peer(service: "ledger", version: "0.4.0", revisions: [:], waitsFor: []), wantsAnswer: false)
@@ -22,7 +22,7 @@ struct StatesRequested: Event {
     let requestID: UUID
     let queue: String
     let state: String
-    /// Both are taken from the previous answer; nil for the first page.
+    /// The run's id; it and `after` are taken from the previous answer, and are nil for the first page.
     let run: UUID?
     let after: UUID?
     var aggregate: UUID { requestID }
@@ -31,7 +31,7 @@ struct StatesRequested: Event {
     }
 }
 
-/// Follows a page of states into the queue that asked for it.
+/// The marker that follows a page of states into the queue that requested it.
 struct StatesSent: Event {
     static let name = "messaging.states.sent.v1"
     let requestID: UUID

@@ -4,7 +4,7 @@ public import Postgres
 /// Which versions of a state replace its stored copy.
 public enum VersionRule: Sendable {
     case newer
-    /// A republished state may have fields that its copy of the same version was stored without.
+    /// The same version replaces it too: a republished state may have fields that the stored copy lacks.
     case newerOrSame
 
     /// The rule for a batch of a subscription that needs a revision above 1.

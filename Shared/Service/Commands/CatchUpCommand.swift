@@ -2,7 +2,9 @@ import ArgumentParser
 import Messaging
 import Postgres
 
-/// For a loss that the service cannot notice: the broker has lost messages, or somebody has deleted copies.
+/// The `catch-up` command, which fetches all copies of other services' states again.
+///
+/// It is for a loss that the service cannot notice: the broker has lost messages, or somebody has deleted copies.
 struct CatchUpCommand<S: SchoolService>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(

@@ -12,7 +12,7 @@ struct MigrationRun: Sendable {
     let series: [Migrations]
     let configuration: DatabaseConfiguration
     let logger: Logger
-    /// Between two looks at the locks, and before the second attempt; later attempts wait longer.
+    /// The delay between two checks of the locks, and before the second attempt; later attempts wait longer.
     var pause: Duration = .seconds(1)
 
     /// - Returns: the names of what was applied.
@@ -58,13 +58,15 @@ struct MigrationRun: Sendable {
         }
     }
 
-    /// In the order in which they will be applied.
+    /// Returns the names of the pending migrations, in the order in which they will be applied.
     private func pending(in database: Database) async throws -> [String] {
         do { try await Migrations.verify(series, in: database) } catch Migrations.Refused.pending(let files) { return files }
         return []
     }
 
-    /// A look that fails is skipped: the migration itself reports a database that is away.
+    /// Logs the locks that the migration waits for, until cancelled.
+    ///
+    /// A check that fails is skipped: the migration itself reports an unreachable database.
     private func logWaits(in database: Database) async {
         var last: (wait: Logger.Metadata, at: ContinuousClock.Instant)?
         while (try? await Task.sleep(for: pause)) != nil {
@@ -75,7 +77,10 @@ struct MigrationRun: Sendable {
         }
     }
 
-    /// The server shows the state and age of a session only to its own role. Its statement may hold personal data, and is left out.
+    /// Returns log metadata on the lock that the migration waits for and its holders; nil if it waits for none.
+    ///
+    /// The server shows a session's state and age only to its own role. Statements may hold personal data and are left
+    /// out.
     private func currentWait(in database: Database) async throws -> Logger.Metadata? {
         let waits: [(String, String)] = try await database.rows(
             """

@@ -35,7 +35,7 @@ final class DatabaseWatch: RepeatedWork {
 
     private struct Memory {
         var heartbeat: HistoryEvidence.Heartbeat?
-        /// By the database's clock.
+        /// The time of this instance's first check, by the database's clock.
         var firstSeenAt: Date?
         var status = Status()
     }
@@ -46,7 +46,7 @@ final class DatabaseWatch: RepeatedWork {
         var isRepublishing = false
     }
 
-    /// The result of one look.
+    /// The result of one check of the database's history.
     private struct Look {
         let verdict: HistoryEvidence.Verdict
         let epoch: Int64
@@ -64,7 +64,7 @@ final class DatabaseWatch: RepeatedWork {
         self.react = react
     }
 
-    /// For `/ready`: never a reason to send requests elsewhere.
+    /// The check for `/ready` that reports a database gone back; it never takes the instance out of service.
     var concern: ReadinessCheck {
         ReadinessCheck("history", isVital: false) { [self] in
             let status = memory.withLock { $0.status }
@@ -150,7 +150,7 @@ final class DatabaseWatch: RepeatedWork {
         return Look(verdict: verdict, epoch: epoch, heartbeat: heartbeat, at: now, status: try status(in: transaction))
     }
 
-    /// Takes the lock that copies share; gives the database's clock too.
+    /// Takes the lock that instances share, and returns the evidence with the database's current time.
     private func evidence(
         _ heartbeat: HistoryEvidence.Heartbeat?, ownEpoch: Int64, in transaction: borrowing Transaction
     ) throws -> (HistoryEvidence, Date) {
@@ -171,7 +171,9 @@ final class DatabaseWatch: RepeatedWork {
         return (evidence, now)
     }
 
-    /// From the last heartbeat that survived, in whole seconds. Other copies may have beaten since, so this copy's own counts first.
+    /// Returns the period whose writes may be lost, from the last surviving heartbeat, in whole seconds.
+    ///
+    /// Other instances may have written heartbeats since, so this instance's own is preferred.
     private func lostPeriod(until now: Date, runningSince: Date, in transaction: borrowing Transaction) throws -> DateInterval {
         let last = try transaction.first(
             """

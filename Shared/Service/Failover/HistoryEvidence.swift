@@ -1,10 +1,10 @@
 /// What one copy of a service can tell about the history of its database, and what follows from it.
 struct HistoryEvidence: Sendable {
-    /// Which tables, on which branch of the server's log.
+    /// The identity of a database: which copy of the tables, on which WAL timeline.
     struct Place: Sendable, Equatable {
         /// The server's system identifier and the OID of a table: a restored dump changes them.
         let origin: String
-        /// A promotion or a point-in-time recovery changes it.
+        /// The WAL timeline; a promotion or a point-in-time recovery changes it.
         let timeline: String
     }
 
@@ -33,7 +33,7 @@ struct HistoryEvidence: Sendable {
     var recorded: (place: Place, epoch: Int64)?
     /// The epoch under which this copy publishes.
     var ownEpoch: Int64
-    /// Nil in a copy that has just started.
+    /// This instance's last acknowledged heartbeat; nil when it has just started.
     var lastHeartbeat: Heartbeat?
     /// This copy's beat as the database has it.
     var storedBeat: Int64?

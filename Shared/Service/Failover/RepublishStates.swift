@@ -10,7 +10,7 @@ struct RepublishStates: RepeatedWork {
     static let name = "states republished"
 
     let republications: [Republication]
-    /// Of this copy's heartbeat.
+    /// The id under which this instance writes its heartbeat.
     let copyID: UUID
     let database: Database
     let outbox: Outbox

@@ -45,7 +45,7 @@ public struct Standbys: Sendable, Equatable {
         return candidates.count > required ? "commits wait for only \(required) of \(Self.list(candidates))" : nil
     }
 
-    /// What there is to say when there is no warning.
+    /// The status text for when there is no `warning`.
     public var summary: String { connected.isEmpty ? "no standby is connected" : "commits wait for \(Self.list(connected))" }
 
     /// Reads `[FIRST | ANY] 2 (a, b)`, or `a, b`, which waits for one.

@@ -3,7 +3,7 @@ import Logging
 import Metrics
 import Postgres
 
-/// Shows in the metrics how the last backup and the last drill went. Both run as processes of their own and leave a row each.
+/// Exports metrics of the last backup and the last restore test, which run as separate processes and leave a row each.
 struct BackupMetrics: RepeatedWork {
     static let name = "backups reported"
 
@@ -11,7 +11,9 @@ struct BackupMetrics: RepeatedWork {
     let logger: Logger
     var pause: Duration { .seconds(60) }
 
-    /// All zero before the first attempt, so that an alert on the age also fires where nothing was ever backed up.
+    /// The last result of a backup or restore test.
+    ///
+    /// All is zero before the first attempt, so that an alert on the age also fires where nothing was ever backed up.
     private struct Outcome {
         var lastFailed = false
         var succeededAt: Date?

@@ -1,9 +1,9 @@
 import Logging
 import Metrics
 
-/// Names the items that fail in the rounds of one work, in the log and the metrics, until they heal.
+/// Reports the items that fail in the runs of one scheduled job, in the log and the metrics, until they recover.
 struct FailingItems {
-    /// So many items have a series of their own; the rest are counted as `others`. All are logged.
+    /// The maximum number of items with a metric series of their own; the rest are counted as `others`. All are logged.
     static let maximumNamed: Int = 20
     /// An item that keeps failing is logged again after this time.
     private static let logInterval: Duration = .seconds(3600)
@@ -15,7 +15,7 @@ struct FailingItems {
     private var failing: [String: (failedAt: ContinuousClock.Instant, loggedAt: ContinuousClock.Instant)] = [:]
     private var named: [String: Gauge] = [:]
 
-    /// - Parameter retryDelay: for so long after its failure, a round without an item does not show that it has healed.
+    /// - Parameter retryDelay: how long after its failure an item counts as failing, even in runs without its error.
     init(work: String, retryDelay: Duration, logger: Logger) {
         self.work = work
         self.retryDelay = retryDelay
@@ -23,7 +23,7 @@ struct FailingItems {
         others = Gauge(label: "zvonok_round_failing_items", dimensions: [("work", work), ("item", "others")])
     }
 
-    /// Takes the errors of a round that came to its end.
+    /// Records the errors of a completed run, by item.
     mutating func note(_ errors: [String: any Error], at now: ContinuousClock.Instant = .now) {
         for (item, known) in failing where errors[item] == nil && now - known.failedAt >= retryDelay {
             failing[item] = nil

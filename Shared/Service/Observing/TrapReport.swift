@@ -6,7 +6,7 @@ import Logging
 enum TrapReport {
     private struct Installed {
         let logger: Logger
-        /// Who took each signal before: the runtime, or nobody.
+        /// The previous handler of each signal: the runtime's, or none.
         var earlier: [Int32: sigaction] = [:]
     }
 
@@ -32,7 +32,9 @@ enum TrapReport {
         }
     }
 
-    /// Runs on the thread that trapped, so within its task. Afterwards the instruction is met again, by the earlier handler.
+    /// Logs the task's work and restores the earlier handler, under which the instruction traps again.
+    ///
+    /// It runs on the thread that trapped, so within its task.
     private static func report(_ number: Int32, wasSent: Bool) {
         let work = Underway.work ?? "no request and no message"
         installed?.logger.critical("the process has trapped", metadata: ["work": .string(work)])

@@ -5,7 +5,7 @@ import Logging
 import NIOCore
 import ServiceLifecycle
 
-/// A port of its own for hardware that calls over HTTP with paths and a sign-in of its maker's: no sessions, pages or route book.
+/// A separate HTTP port for devices that use their maker's paths and authentication: no sessions, pages or route table.
 public struct HardwareListener: ServiceLifecycle.Service {
     /// Answers a request; `peer` is the IP address at the other end of the connection.
     ///

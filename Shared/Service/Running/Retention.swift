@@ -2,7 +2,7 @@ public import Configuration
 
 /// For how many days rows of one kind are kept: a setting whose value 0 keeps them for ever.
 public struct RetentionTerm: Sendable {
-    /// A century: longer terms are slips of the finger.
+    /// The longest term, a century; anything longer is a typo.
     private static let maximumDays = 36_500
 
     /// The key to list among the service's settings.
@@ -19,7 +19,7 @@ public struct RetentionTerm: Sendable {
         self.setting = setting
     }
 
-    /// The configured term; nil for ever.
+    /// Returns the configured number of days; nil when rows are kept for ever.
     public func days(in reader: ConfigReader) -> Int? {
         reader.int(forKey: ConfigKey(setting.key)).flatMap { $0 > 0 ? $0 : nil }
     }

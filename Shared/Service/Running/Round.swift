@@ -47,7 +47,7 @@ public final class Round: Sendable {
         for item in items { try await attempt("\(kind) \(id(item).text)") { try await work(item) } }
     }
 
-    /// The same for items that are their identifiers.
+    /// Does the items with these ids one after another, each under the name «`kind` `id`».
     public func each(_ kind: String, of ids: [UUID], _ work: (UUID) async throws -> Int) async throws {
         try await each(kind, of: ids, id: { $0 }, work)
     }
@@ -76,7 +76,7 @@ public final class Round: Sendable {
         }
     }
 
-    /// Gives an error that is the work's own, and throws one that every further item would meet too.
+    /// Runs work and returns its error, if any; throws an error that every further item would meet too.
     private func failure(of work: () async throws -> Int) async throws -> (any Error)? {
         try Task.checkCancellation()
         do {
@@ -141,9 +141,9 @@ public struct ItemFilter: Sendable {
 
 /// A round has come to its end, and has done all its items but these.
 public struct ItemsFailed: Error, CustomStringConvertible {
-    /// By the item's name.
+    /// The errors, by the item's name.
     public internal(set) var errors: [String: any Error] = [:]
-    /// What the other items have changed.
+    /// The number of changes that the other items made.
     public internal(set) var changed: Int = 0
 
     public var description: String {

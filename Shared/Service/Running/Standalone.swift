@@ -16,7 +16,7 @@ public struct Standalone: Sendable {
     public let logger: Logger
     private let configuration: ServiceConfiguration
 
-    /// Sends the logs and metrics of the process on their way.
+    /// Sets up the process's logging and metrics.
     ///
     /// - Parameters:
     ///   - name: what the log calls the process.

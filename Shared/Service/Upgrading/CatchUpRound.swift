@@ -17,7 +17,8 @@ final class CatchUpRound: RepeatedWork {
     private let hasAnnounced = Atomic<Bool>(false)
     private let roundsWithoutProgress = Atomic<Int>(0)
 
-    /// - Parameter areQueuesHeard: nothing is asked for before. A page for a missing queue would stay in its owner's outbox.
+    /// - Parameter areQueuesHeard: whether the service's queues are being consumed. No states are requested before
+    ///   that, since a page for a missing queue would stay in its owner's outbox.
     init(_ parts: Parts, hearings: [Hearing], republications: [Republication], areQueuesHeard: @escaping @Sendable () -> Bool) {
         service = parts.outbox.service
         database = parts.database
@@ -55,7 +56,7 @@ final class CatchUpRound: RepeatedWork {
         try? await Task.sleep(for: min(pause, .milliseconds(80 << doublings)))
     }
 
-    /// For `/ready`: the service serves meanwhile, with the copies that it has.
+    /// The check for `/ready` that reports lacking states; the service serves meanwhile, with the copies that it has.
     var concern: ReadinessCheck {
         ReadinessCheck("catching up", isVital: false) { [self] in
             if let obstacle = try await database.read({ try self.obstacle(in: $0) }) { throw NotReady(obstacle) }

@@ -2,12 +2,12 @@ import Postgres
 
 /// A serving copy of this service, found by the database session of its relay, which every version keeps open.
 struct RunningCopy: Sendable, Equatable, CustomStringConvertible {
-    /// A copy runs beside which this version must not serve.
+    /// The error that an instance is running beside which this version must not serve.
     struct Incompatible: Error, CustomStringConvertible {
         let description: String
     }
 
-    /// Nil before 0.4.0.
+    /// The instance's version; nil before 0.4.0.
     let version: String?
     let address: String
 
