@@ -9,7 +9,7 @@ public import Web
 
 /// The steps of a school's import after the upload: preview and load.
 extension Importer {
-    /// Declares the routes of all steps. Each but the upload page waits for its reader's turn.
+    /// Declares the routes of all steps. All but the upload page are heavy: they wait for the user's turn.
     public func addRoutes(to book: inout RouteBook) {
         let endpoint = endpoint
         let permission = endpoint.permission

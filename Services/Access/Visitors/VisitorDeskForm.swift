@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What the guard does with visitors.
+/// Handles the guard's forms for visitors: registering one, and letting one in or out.
 struct VisitorDeskForm {
     static let inputs = VisitorInputs()
     static let pass = Input.lookup(
@@ -19,7 +19,7 @@ struct VisitorDeskForm {
         AdmitVisitor(visitor: visitor, gateGuard: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
     }
 
-    /// Somebody stands there whom nobody has announced: he is written down and let in at once, and his host is told.
+    /// Registers an unannounced visitor and lets them in at once; the host is notified.
     func write(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()
@@ -33,7 +33,7 @@ struct VisitorDeskForm {
         return await there(school, id, outcome)
     }
 
-    /// A pass is held to the reader, or a name is typed.
+    /// Lets a visitor in or out by a scanned pass or a typed name.
     func touch(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let typed = try await visit.formReader().read(Self.pass)

@@ -34,7 +34,7 @@ enum PrintedMenu {
         }
     }
 
-    /// Of several people in one role, whoever signs writes his name by hand.
+    /// Returns a role's signature line; the name is left blank, to be written by hand, unless one person has the role.
     private static func signature(_ title: String, _ role: Role, at school: UUID, in tx: borrowing Transaction) throws -> Paper.Signature {
         let names = try Directory.staff(ofSchool: school, roles: [role], in: tx).map(\.name.initials)
         return Paper.Signature(title, name: names.count == 1 ? names.joined() : "")

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Tables
 
-/// The buffet's price list: `name,price,group,allergens`. What it does not name stays on sale.
+/// Imports the buffet's price list (`name,price,group,allergens`); products not on the list stay on sale.
 struct ImportProducts: Sendable {
     struct Listed: Sendable {
         let name: String
@@ -15,7 +15,7 @@ struct ImportProducts: Sendable {
     let school: UUID
     private(set) var products: [Listed] = []
     private(set) var bad: [ImportMenu.BadLine]
-    /// The cells that are stored nowhere although their rows are not refused, and what was guessed.
+    /// The report of the cells ignored in accepted rows, and of the guesses made.
     private(set) var account: CellAccount
 
     init(_ table: NamedRows, school: UUID) {
@@ -24,7 +24,8 @@ struct ImportProducts: Sendable {
         var lines: [String: Int] = [:]
         for row in table.rows {
             func refuse(_ why: Sentence) { bad.append(.init(line: row.line, why: why)) }
-            let (name, key) = (row["name"], row["name"].foldedLine)
+            let name = row["name"]
+            let key = row["name"].foldedLine
             guard let price = WrittenPrice.read(row["price"], noting: &account), price > .zero, price <= .mostWritten, !name.isEmpty else {
                 refuse(Sentence("A product has a name and a price above zero, not «%@».", row["price"]))
                 continue
@@ -42,7 +43,7 @@ struct ImportProducts: Sendable {
         }
     }
 
-    /// - Returns: how many products are new or changed, and the lines that are none.
+    /// - Returns: how many products are new or changed, and the refused lines.
     func run(in transaction: borrowing Transaction) throws -> (changed: Int, bad: [ImportMenu.BadLine]) {
         var changed = 0
         let names = try Product.names(of: school, in: transaction)

@@ -4,7 +4,7 @@ import Paper
 import Web
 
 extension MealSheets {
-    /// Each class begins on a sheet of its own; several have their totals in front.
+    /// The printable meal sheets, each class on a new page; several classes are preceded by a summary.
     var paper: Paper {
         let parts = sheets.map(part(of:))
         return naming.paper(naming.visit.tr("Meal sheet"), parts.count == 1 ? parts : [summary] + parts)

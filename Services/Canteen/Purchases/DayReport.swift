@@ -19,9 +19,9 @@ struct DayReport: Sendable, Equatable {
 
     struct Difference: Sendable, Equatable {
         enum Kind: Sendable, Equatable {
-            /// Sold, and Ledger has not said anything yet.
+            /// Sold, and Ledger has not answered yet.
             case notAnswered
-            /// The cashier takes it back, and the money is not on the account yet.
+            /// The sale is being undone, and the money has not returned to the account yet.
             case takenBack
             case chargedOn(Day)
             /// Sold on another day, and charged on this one.
@@ -29,23 +29,23 @@ struct DayReport: Sendable, Equatable {
             case charged(Money)
             /// Charged, and no till knows of it.
             case unknown(String)
-            /// Given back by a refund since.
+            /// This sum has since been refunded.
             case returned(Money)
-            /// In the books, and the answer has not reached the canteen.
+            /// Ledger has posted the charge, but its answer has not reached Canteen.
             case notHeard
-            /// In the books, although the sale was refused or undone.
+            /// Ledger has posted the charge, although the sale was refused or undone.
             case notSold
-            /// The canteen was told of a charge that the books do not have.
+            /// Ledger accepted the charge in its answer, but has no such transaction.
             case notInBooks
-            /// The canteen was told another sum.
+            /// Ledger's answer had this sum, which differs from the posted one.
             case told(Money)
-            /// Undone, and the books have the money's way back on a later day, or the charge on an earlier one.
+            /// An undone sale whose reversal was posted on this later day; `takenBackSince` has the charge's day.
             case takenBackOn(Day)
             case takenBackSince(Day)
         }
 
         let kind: Kind
-        /// Nil for a charge without a sale; `soldAt` and `sold` are nil then too.
+        /// The sale's id; nil for a charge without a sale, and then `soldAt` and `sold` are nil too.
         let sale: UUID?
         let person: UUID
         let place: Place
@@ -55,7 +55,7 @@ struct DayReport: Sendable, Equatable {
         let charged: Money?
     }
 
-    /// Numbers of a till's own count that have not come in, although those around them have.
+    /// The gaps in a till's sequence of sale numbers: sales that have not arrived.
     struct Missing: Sendable, Equatable {
         let till: String
         let numbers: [Int64]
@@ -66,16 +66,7 @@ struct DayReport: Sendable, Equatable {
     let missing: [Missing]
 
     init(school: UUID, day: Day, in transaction: borrowing Transaction) throws {
-        // Around midnight the two may have different days; a sale without the network has the till's.
-        let sales = try transaction.records(
-            """
-            select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
-                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
-            from sale s left join attempt a on a.sale_id = s.id and s.state = 'completed' and a.state in ('accepted', 'withdrawing')
-            where s.school_id = \(school) and s.day between \(day - 1) and \(day + 1) and (s.day = \(day) or a.charged_on = \(day))
-                and s.state in ('pending', 'completed')
-            order by s.sold_at, s.id
-            """, as: SaleWithCharge.self)
+        let sales = try Self.sales(school, on: day, in: transaction)
         var places: [Place: OfPlace] = [:]
         var differences: [Difference] = []
         for sale in sales {
@@ -105,13 +96,48 @@ struct DayReport: Sendable, Equatable {
             if soldOn != day { differs(.soldOn(soldOn)) } else if chargedOn != day { differs(.chargedOn(chargedOn)) }
             if charged != amount { differs(.charged(charged)) }
         }
+        differences += try Self.unknownCharges(school, on: day, in: transaction)
+        differences += try Self.refunds(school, on: day, in: transaction)
+        let zone = try Directory.school(school, in: transaction)?.zone ?? .moscow
+        self.differences = Self.joined(differences, try BookedCharges.differences(school, on: day, in: zone, transaction))
+        // Tills by their names, and the classes after them.
+        self.places = places.values.sorted { ($0.place == nil ? 1 : 0, $0.place ?? "") < ($1.place == nil ? 1 : 0, $1.place ?? "") }
+        missing = try Self.missingNumbers(school, on: day, in: transaction)
+    }
+
+    /// Returns the sales that were made or charged on the day.
+    private static func sales(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [SaleWithCharge] {
+        // Around midnight the two may have different days; a sale without the network has the till's.
+        try transaction.records(
+            """
+            select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
+                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
+            from sale s left join attempt a on a.sale_id = s.id and s.state = 'completed' and a.state in ('accepted', 'withdrawing')
+            where s.school_id = \(school) and s.day between \(day - 1) and \(day + 1) and (s.day = \(day) or a.charged_on = \(day))
+                and s.state in ('pending', 'completed')
+            order by s.sold_at, s.id
+            """, as: SaleWithCharge.self)
+    }
+
+    /// Returns the day's charges that no till knows of.
+    private static func unknownCharges(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [Difference] {
         let unknown = try transaction.rows(
             "select person_id, amount_kopecks, what from unknown_charge where school_id = \(school) and day = \(day) order by id",
             as: UUID.self, Money.self, String.self)
-        differences += unknown.map { person, amount, what in
+        return unknown.map { person, amount, what in
             Difference(kind: .unknown(what), sale: nil, person: person, place: nil, soldAt: nil, sold: nil, charged: amount)
         }
-        let returned = try transaction.records(
+    }
+
+    /// Returns the day's sales that have been refunded since, in whole or in part.
+    private static func refunds(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [Difference] {
+        try transaction.records(
             """
             select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.amount_kopecks,
                 sum(r.amount_kopecks)::bigint as refunded
@@ -125,11 +151,12 @@ struct DayReport: Sendable, Equatable {
                 kind: .returned(refunded), sale: row["id", as: UUID.self], person: row["person_id"], place: row["place"],
                 soldAt: row["sold_at", as: Date.self], sold: sold, charged: sold - refunded)
         }
-        differences += returned
-        let zone = try Directory.school(school, in: transaction)?.zone ?? .moscow
-        self.differences = Self.joined(differences, try BookedCharges.differences(school, on: day, in: zone, transaction))
-        // Tills by their names, and the classes after them.
-        self.places = places.values.sorted { ($0.place == nil ? 1 : 0, $0.place ?? "") < ($1.place == nil ? 1 : 0, $1.place ?? "") }
+    }
+
+    /// Returns, for each till, the numbers of the day's sales that have not come in.
+    private static func missingNumbers(
+        _ school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> [Missing] {
         let counted = try transaction.records(
             """
             select till_name, local_sequence from sale
@@ -138,13 +165,15 @@ struct DayReport: Sendable, Equatable {
         ) { row in
             try (till: row["till_name", as: String.self], number: row["local_sequence", as: Int64.self])
         }
-        missing = Dictionary(grouping: counted, by: \.till).compactMap { till, numbers in
+        return Dictionary(grouping: counted, by: \.till).compactMap { till, numbers in
             let numbers = Self.missing(among: numbers.map(\.number))
             return numbers.isEmpty ? nil : Missing(till: till, numbers: numbers)
         }.sorted { $0.till < $1.till }
     }
 
-    /// Merges both lists: a booked difference replaces «not answered», and is left out for a sale that is being taken back.
+    /// Merges the differences found in Ledger's answers with those found in its posted transactions.
+    ///
+    /// A posted difference replaces «not answered», and is left out for a sale that is being undone.
     private static func joined(_ told: [Difference], _ booked: [Difference]) -> [Difference] {
         let answered = Set(booked.compactMap(\.sale))
         let onTheirWay = Set(told.filter { $0.kind == .takenBack }.compactMap(\.sale))
@@ -162,7 +191,7 @@ struct DayReport: Sendable, Equatable {
     }
 }
 
-/// What Ledger says of charges and refunds, as far as a day's report needs it.
+/// Stores Ledger's refunds, which the day's report needs.
 enum KnownCharges {
     static func remember(_ refunds: [Received<RefundPosted>], in transaction: borrowing Transaction) throws {
         let refunds = refunds.map(\.event)

@@ -10,7 +10,7 @@ struct ListedClass: Sendable, Equatable {
     let name: ClassName
     let pupils: Int
     let teachers: [String]
-    /// Nobody learns, works or is expected in it.
+    /// Whether the class has no pupils, no staff, and no pending transfer or order into it.
     let isIdle: Bool
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> [ListedClass] {
@@ -27,26 +27,27 @@ struct ListedClass: Sendable, Equatable {
             from class c where c.school_id = \(school) and not c.ended
             """
         ) { row in
-            let (pupils, isFree) = try (row["pupils", as: Int.self], row["is_free", as: Bool.self])
+            let pupils = try row["pupils", as: Int.self]
+            let isFree = try row["is_free", as: Bool.self]
             return try ListedClass(
                 id: row["id"], name: row.className(), pupils: pupils, teachers: row["teachers"], isIdle: isFree && pupils == 0)
         }.sorted { $0.name < $1.name }
     }
 }
 
-/// A school has a new class, or one again that was closed.
+/// Creates a class in a school, or reopens a closed one.
 struct OpenClass: Sendable {
     let schoolID: UUID
     let name: ClassName
 
-    /// What became of it.
+    /// Whether the class was created, reopened or already open.
     enum Outcome: Sendable, Equatable {
         case opened(UUID)
         case reopened(UUID)
         case known
     }
 
-    /// Publishes no event: the caller does.
+    /// Creates or reopens the class. Publishes no event: the caller does.
     ///
     /// - Throws: ``EntryRefused/gradeUnknown``.
     func run(in transaction: borrowing Transaction) throws -> Outcome {
@@ -69,7 +70,7 @@ struct OpenClass: Sendable {
     }
 }
 
-/// A class is opened on a page.
+/// Opens a class at a user's request, writes the audit line and publishes the class.
 struct EnterClass: Sendable {
     let schoolID: UUID
     let name: ClassName
@@ -87,7 +88,7 @@ struct EnterClass: Sendable {
     }
 }
 
-/// A class in which nobody is any more, or that was opened by mistake, is closed.
+/// Closes a class that has become empty or was opened by mistake.
 struct CloseClass: Sendable {
     let schoolID: UUID
     let classID: UUID

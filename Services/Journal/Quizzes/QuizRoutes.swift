@@ -5,7 +5,7 @@ import Lists
 import Postgres
 import Web
 
-/// Where teachers make tests and read what came of them, and where pupils take them.
+/// The routes by which teachers make tests and read their results, and pupils take them.
 enum QuizRoutes {
     static let upload = "/journal/quizzes/{quiz}/list/preview"
 

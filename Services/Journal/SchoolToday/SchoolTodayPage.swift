@@ -15,7 +15,7 @@ struct SchoolTodayPage: Page {
 
     struct Marks: Encodable, Sendable, Equatable {
         let heading: String
-        /// Those who have most left to do.
+        /// The teachers with the most unfinished gradebooks.
         let teachers: [TeacherProgress]
         let everybody: String
         let address: String
@@ -29,7 +29,8 @@ struct SchoolTodayPage: Page {
     let now: String
     let schools: LinkRow?
     let search: SchoolSearchForm
-    /// Identity's fragment for whoever sets the school's rules: the second step, changed bank details.
+    /// The address of Identity's fragment with warnings on two-factor sign-in and changed bank details.
+    /// Nil unless the user administers the school.
     let warnings: String?
     let decisions: [HeadDecision]
     let otherDecisions: Part
@@ -66,7 +67,8 @@ extension SchoolTodayPage {
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             let day = visit.today
-            let (timetable, classes) = try (SchoolTimetable.of(school: school, in: tx), Directory.classes(ofSchool: school, in: tx))
+            let timetable = try SchoolTimetable.of(school: school, in: tx)
+            let classes = try Directory.classes(ofSchool: school, in: tx)
             let next = (1...daysAhead).map { day + $0 }.first { next in classes.contains { !timetable.plan(of: $0.id, on: next).isEmpty } }
             let days = try SchoolDay.of(timetable, day...(next ?? day), order: classes.map(\.id), in: tx)
             let absences = try AbsentTeacher.of(school: school, from: day, to: next ?? day, in: tx)
@@ -134,7 +136,7 @@ extension SchoolTodayPage {
             everybody: visit.tr("Who is behind with the gradebooks"), address: TeachersProgressPage.address(school))
     }
 
-    /// «10:04, идёт 2-й урок.»
+    /// Returns the time and what the school is doing now, such as «10:04, идёт 2-й урок.»
     private static func hour(_ day: SchoolDay, _ visit: Visit) -> String {
         let time = visit.zone.timeOfDay(of: visit.now)
         let held = day.meetings.filter(\.slot.isHeld)

@@ -5,24 +5,25 @@ import Kernel
 import Postgres
 import Web
 
-/// A category that a child has today or will have, as his family reads it (AC-08).
+/// A free-meal category that a child has today or will have, as the family sees it (AC-08).
 struct ChildCategory: Encodable, Sendable, Equatable {
     let title: String
-    /// «Завтрак, обед: бюджет платит до 71,09 ₽ в день».
+    /// What the budget pays, in words: «Завтрак, обед: бюджет платит до 71,09 ₽ в день».
     let pays: String
-    /// Nil for a category without a beginning ahead and without an end.
+    /// The first and last day in words; nil for a category that has begun and has no end.
     let term: String?
     let rate: Money
     let validUntil: Day?
-    /// Whether its last day is near enough to bring a new document.
+    /// Whether the entitlement ends soon enough that the family should hand in a new document.
     let endsSoon: Bool
 
-    /// Those of these accounts' children, however many they are, in two statements.
+    /// Returns the categories of these accounts' children, by child, in two statements.
     ///
     /// - Parameters:
-    ///   - titled: the children whose grounds the reader may know; of others he reads only what the budget pays.
-    ///   - represented: those whose parent he is. Nobody else reads of compensation at home: it tells of illness, and would lead the
-    ///     accountant from a name on its list to this account.
+    ///   - titled: the children whose grounds the viewer may know;
+    ///     of others only what the budget pays is shown.
+    ///   - represented: the viewer's own children. Nobody else sees compensation at home:
+    ///     it reveals illness, and would lead the accountant from a name on its list to this account.
     static func of(
         _ accounts: [Account], titled: [UUID], represented: [UUID], _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> [UUID: [ChildCategory]] {
@@ -52,11 +53,13 @@ struct ChildCategory: Encodable, Sendable, Equatable {
     }
 
     private init?(_ row: DatabaseRow, _ visit: Visit) throws {
-        let (today, rates) = try (row["today", as: Day.self], row["rates", as: JSON<[MealRate]>.self].value)
+        let today = try row["today", as: Day.self]
+        let rates = try row["rates", as: JSON<[MealRate]>.self].value
         guard let begins = try [rates.map(\.from).min(), row["valid_from", as: Day?.self]].compactMap(\.self).max(),
             let rate = rates.amount(on: max(begins, today))
         else { return nil }
-        let (hasTerm, until): (Bool, Day?) = try (row["has_term"], row["valid_until"])
+        let hasTerm: Bool = try row["has_term"]
+        let until: Day? = try row["valid_until"]
         let meals = try row["meals", as: [String].self].map { Self.name(ofMeal: $0, visit) }.joined(separator: ", ")
         func date(_ day: Day) -> String { visit.format.date(day, thisYear: today.year) }
         title = try row["title", as: String?.self] ?? visit.tr("Free meals")

@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// The supplier's acts, the payments to him and the statement that reconciles both (SM-11, EX-9).
+/// The routes of the supplier's acts, payments and reconciliation statement (SM-11, EX-9).
 struct SupplierRoutes {
     let database: Database
     let outbox: Outbox
@@ -41,7 +41,9 @@ struct SupplierRoutes {
     }
 
     private func addSupplierPayments(to book: inout RouteBook) {
-        let (database, school, form) = (database, RouteSubject.school(parameter: "school"), PaymentForm(database: database))
+        let database = database
+        let school = RouteSubject.school(parameter: "school")
+        let form = PaymentForm(database: database)
         book.page("/ledger/schools/{school}/supplier", .closeMealMonth, about: school, inputs: SupplierPage.month) {
             try await SupplierPage(for: $0, database)
         }

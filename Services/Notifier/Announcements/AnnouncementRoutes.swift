@@ -2,14 +2,16 @@ import Directory
 import Postgres
 import Web
 
-/// Announcements: everybody reads those that are said to him; the school's heads and the class teacher write.
+/// The routes of announcements: everybody reads their own, and the school's heads and class teachers write them.
 struct AnnouncementRoutes: Sendable {
     let database: Database
     let catalogue: Catalogue
     let copies: SendCopies
 
     func add(to book: inout RouteBook) {
-        let (database, catalogue, writing) = (database, catalogue, WriteAnnouncement(database: database, copies: copies))
+        let database = database
+        let catalogue = catalogue
+        let writing = WriteAnnouncement(database: database, copies: copies)
         book.page("/notifier/announcements", .readMessages, about: .oneself) { try await AnnouncementsPage(for: $0, database, catalogue) }
         book.page("/notifier/announcements/new", .writeAnnouncements, about: .anySchool) {
             try await WriteAnnouncementPage(for: $0, database)

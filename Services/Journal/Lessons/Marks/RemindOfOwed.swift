@@ -4,12 +4,12 @@ import Kernel
 import Messaging
 import Postgres
 
-/// MK-4: whoever must still hand something in is reminded three days before, once, and so are his parents: by a comment of the teacher
-/// who keeps the place for the mark.
+/// Reminds pupils and their parents of an owed mark, once, three days before it is due (MK-4).
+/// The reminder is a comment in the name of the teacher who noted the owed mark.
 struct RemindOfOwed {
     let school: UUID
 
-    /// How many days before.
+    /// How many days before the due day the reminder is sent.
     private static let ahead = 3
 
     /// - Returns: how many were reminded.
@@ -24,8 +24,10 @@ struct RemindOfOwed {
             order by mark.lesson_id, person_id
             """
         ) { row in
-            let (person, due) = try (row["person_id", as: UUID.self], row["due_on", as: Day.self])
-            let (place, work) = try (row["place", as: Int.self], row["work", as: String?.self])
+            let person = try row["person_id", as: UUID.self]
+            let due = try row["due_on", as: Day.self]
+            let place = try row["place", as: Int.self]
+            let work = try row["work", as: String?.self]
             return try WriteRemark(
                 id: .derived(from: row["lesson_id", as: UUID.self], "reminder \(person) \(place) \(due)"), school: school, person: person,
                 day: today, subject: row["subject", as: String.self], text: "До \(due.short) нужно сдать: \(work ?? "работу на оценку").",

@@ -6,13 +6,14 @@ import Lists
 import Postgres
 import Web
 
-/// What teachers do about plans. None of it changes a lesson, and only a correction by its author or a head reaches a colleague.
+/// Handles the forms about lesson plans.
+/// None changes a lesson, and only a correction by the plan's author or a head affects a colleague's gradebook.
 struct PlanForms {
     let database: Database
 
     private static let replaced = Problem(.conflict, "This gradebook has another plan by now: open it again")
 
-    /// The gradebook, and the others that are ticked, follow the plan from where each of them stands.
+    /// Adopts a plan for the gradebook and for the others that are ticked, each from its own current position.
     func take(_ visit: Visit) async throws -> Answer {
         let inputs = PlanInputs.taking
         let (id, line, others) = try await visit.formReader().read(inputs.plan, inputs.line, inputs.others)
@@ -69,7 +70,7 @@ struct PlanForms {
         }
     }
 
-    /// Corrects the words of a line, in a copy where the plan is a colleague's.
+    /// Corrects the text of a plan line. A colleague's plan is copied first, unless the user is a head.
     func correct(_ visit: Visit) async throws -> Answer {
         let inputs = PlanInputs.correcting
         let (seen, number, topic, work, homework, minutes) = try await visit.formReader().read(
@@ -120,7 +121,7 @@ struct PlanForms {
         return .seeOther(Routes.address("/journal/plans", query: ["saved": 1]))
     }
 
-    /// Changes the gradebook's own place in the plan that the page showed.
+    /// Applies a change to how the gradebook follows its plan; throws if that is no longer the plan the page showed.
     private func change(
         _ plan: UUID, showing line: Int?, _ visit: Visit, _ changed: @escaping @Sendable (PlanCourse) throws -> PlanUse
     ) async throws -> Answer {

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The closings of a school's periods in some years, with the openings that hold today: read at once for all its classes.
+/// The closings of a school's periods in some years and today's reopenings, read at once for all its classes.
 struct SchoolLocks: Sendable {
     private struct Key: Hashable {
         let year: Int
@@ -12,7 +12,7 @@ struct SchoolLocks: Sendable {
     }
 
     private struct Opening: Sendable {
-        /// Nil for the whole parallel.
+        /// The class for which the period is reopened; nil for all classes of the grade.
         let classID: UUID?
         let until: Day
         let at: Date
@@ -35,7 +35,8 @@ struct SchoolLocks: Sendable {
             from period_opening where school_id = \(school) and year = any(\(years)) and not ended and (until_on >= \(today) or takes_back)
             """
         ) { row in
-            let (key, at) = try (Key(year: row["year"], part: row["part"], grade: row["grade"]), row["done_at", as: Date.self])
+            let key = try Key(year: row["year"], part: row["part"], grade: row["grade"])
+            let at = try row["done_at", as: Date.self]
             if let name = try row["closed_by_name", as: String?.self] {
                 closings[key] = (name, at)
             } else {
@@ -54,7 +55,7 @@ struct SchoolLocks: Sendable {
         return PeriodLock(closed: closed, openUntil: openUntil(key, for: schoolClass))
     }
 
-    /// Whether the deputy head has opened a period for a class, be it closed or not: then its lessons are open, however old.
+    /// Returns whether the deputy head has opened a period, closed or not, for a class; then even old lessons are open.
     func isOpened(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> Bool {
         openUntil(Key(year: year, part: part.key, grade: schoolClass.name.grade), for: schoolClass) != nil
     }

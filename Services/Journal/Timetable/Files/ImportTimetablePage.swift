@@ -20,7 +20,7 @@ struct ImportTimetablePage: Page {
     let from: Field
     let address: String
     let taken: String?
-    /// How many lessons were for classes that nobody knows.
+    /// A sentence on how many lessons were left out because their class is unknown.
     let left: String?
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {

@@ -31,7 +31,7 @@ struct LineWords {
         return "\(visit.format.weekday(number: weekday)), \(number). \(parts.compactMap(\.self).joined(separator: ", "))"
     }
 
-    /// What changes, class by class; a class that stays as it is is not there.
+    /// Returns the added and ended lessons in words, class by class; unchanged classes are left out.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
         var added: [UUID: [String]] = [:]
         var ended: [UUID: [String]] = [:]

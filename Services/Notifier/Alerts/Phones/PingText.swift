@@ -4,12 +4,13 @@ import Foundation
 import Kernel
 import Web
 
-/// What a telephone says of a child: few words, for whoever holds it reads them.
+/// The title and text of a ping, kept brief because anybody who holds the phone can read them.
 struct PingText: Sendable, Equatable {
     let title: String
     let text: String
 
-    private static let (maximumLines, maximumLength) = (3, 240)
+    private static let maximumLines = 3
+    private static let maximumLength = 240
 
     /// - Parameter told: notices of one child.
     init(_ told: [Notice], of child: ChildRecord?, _ words: Words) {
@@ -25,7 +26,7 @@ struct PingText: Sendable, Equatable {
         text = Self.short(all)
     }
 
-    /// What was written or announced to the reader himself.
+    /// Creates the text of a ping about a message or an announcement, with the sender as its title.
     init(from: String, text: String) { (title, self.text) = (from, Self.short(text)) }
 
     static func line(_ notice: Notice, isWoman: Bool, _ words: Words) -> String {

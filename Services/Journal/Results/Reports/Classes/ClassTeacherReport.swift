@@ -4,7 +4,7 @@ import Postgres
 import Spreadsheet
 import Web
 
-/// «Отчёт классного руководителя»: how many came and left, who stands where, the three figures, and what was missed.
+/// «Отчёт классного руководителя»: arrivals and departures, pupils by category, the rates of `Figures`, absences.
 enum ClassTeacherReport: SchoolReport {
     static let key = "class-teacher"
 
@@ -36,7 +36,8 @@ enum ClassTeacherReport: SchoolReport {
         let all = read.results.pupils(of: scope.classes)
         let moves = hasClassParts ? scope.classes.flatMap { read.movement.moves(of: [$0.id]) } : []
         let listed = all.filter { hasClassParts || $0.standing == .failing }.map(\.id) + moves.map(\.personID)
-        let (list, words) = try (ReportPupils(listed, scope, in: tx), MoveWords(moves, scope, visit, in: tx))
+        let list = try ReportPupils(listed, scope, in: tx)
+        let words = try MoveWords(moves, scope, visit, in: tx)
         if scope.level.kind == .schoolClass {
             let sheet = ReportLink(SheetReport.title(visit), scope.address.page(SheetReport.self))
             return ReportBody(
