@@ -80,7 +80,7 @@ import Web
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
-            HearingChanges(GateNews.passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
+            ListenForChanges(GateNews.passagesHeard, parts.database), DeleteOldLists(parts.database, logger: parts.logger),
             AnswerQuestions(parts: parts, watch: questionsHeard), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
             NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SweepWaitingCards(database: parts.database, logger: parts.logger),
@@ -90,7 +90,7 @@ import Web
             EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SendLists(database: parts.database, post: GatePost(parts), logger: parts.logger),
             ModeReplies(owed: owedReplies, database: parts.database, post: GatePost(parts), logger: parts.logger),
-            ForgetVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            EraseVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SweepGateRecords(parts), MeasureDevices(database: parts.database, logger: parts.logger),
         ]
         if let users = brokerUsers(parts) { work.append(users) }

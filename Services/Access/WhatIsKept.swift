@@ -9,7 +9,7 @@ enum WhatIsKept {
         tables,
         traces: { person, tx in
             try DeviceMessage.forget(person, in: tx)
-            try ForgetReadings.of(person, in: tx)
+            try EraseReadings.of(person, in: tx)
             try tx.execute("delete from waiting_card where \(try waitsFor(person, in: tx))")
         })
 

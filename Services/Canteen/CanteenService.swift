@@ -88,7 +88,7 @@ import Web
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         [
-            HearingChanges(CanteenNews.salesEnded, parts.database), HearingChanges(CanteenNews.ordersChanged, parts.database),
+            ListenForChanges(CanteenNews.salesEnded, parts.database), ListenForChanges(CanteenNews.ordersChanged, parts.database),
             MeasureSales(database: parts.database, logger: parts.logger),
             GivingUpForgotten(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReturnDoubleCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
@@ -97,7 +97,7 @@ import Web
             SweepMealDocuments(parts),
             CompareSales(database: parts.database, outbox: parts.outbox, zone: parts.zone, logger: parts.logger),
             RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ForgetLists(parts.database, logger: parts.logger),
+            DeleteOldLists(parts.database, logger: parts.logger),
         ]
     }
 

@@ -97,16 +97,16 @@ import Web
         .of(YearChangeChanged.self) { try YearChangeFacts.page(after: $1, limit: $2, in: $0) },
         .of(PersonErased.self) { try ErasePerson.facts(after: $1, limit: $2, in: $0) },
         .of(ParticularsChanged.self) { try ParticularsFacts.page(after: $1, limit: $2, in: $0) },
-        .of(CertificatePrinted.self) { try TellStoredCertificates.printed(after: $1, limit: $2, in: $0) },
+        .of(CertificatePrinted.self) { try PublishStoredCertificates.printed(after: $1, limit: $2, in: $0) },
         .of(SigningKeyChanged.self) { try SigningKeys.facts(nil, after: $1, limit: $2, in: $0) },
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         [
             DueYearChanges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger),
+            Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
             DueOrders(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TellStoredCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishStoredCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
         ]
     }
 

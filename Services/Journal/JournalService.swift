@@ -62,12 +62,12 @@ import Web
             StandingRound(database: parts.database, logger: parts.logger),
             PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReminderRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TellYearResults(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishYearResults(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CloseOldYears(database: parts.database, logger: parts.logger),
             CourseRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ExportRound(database: parts.database, logger: parts.logger),
             ContractRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ForgetLists(parts.database, logger: parts.logger),
+            DeleteOldLists(parts.database, logger: parts.logger),
         ]
     }
 

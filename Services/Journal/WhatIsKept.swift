@@ -13,7 +13,7 @@ enum WhatIsKept {
     private static let copiedFromLesson = ["lesson_day", "lesson_subject"]
 
     static let book = KeptBook(tables) { person, tx in
-        try ForgetTeacher.run(person, in: tx)
+        try EraseTeacher.run(person, in: tx)
         try WhenOrderChanges.noteErased(person, in: tx)
         try tx.execute("delete from waiting_line where \(try waitsFor(person, in: tx))")
     }

@@ -33,7 +33,7 @@ enum LedgerHearings {
                 try tx.openBooks(of: school.event.schoolID, version: school.version, zone: zone, at: Date())
             },
             .each(PupilChanged.self) { pupil, tx, outbox in
-                try TellCertificates.follow(pupil.event, version: pupil.version, in: tx)
+                try PublishCertificates.follow(pupil.event, version: pupil.version, in: tx)
                 try WhenPupilAppears(pupil: pupil.event, version: pupil.version).react(
                     in: tx, outbox, cause: pupil.cause, at: Date())
             },

@@ -62,10 +62,10 @@ import Web
                     "select id from allowance where \(after)::uuid is null or id > \(after) order by id limit \(limit)",
                     as: UUID.self))
         },
-        .of(MealMonthChanged.self) { try TellMealMonths.told(after: $1, limit: $2, in: $0) },
+        .of(MealMonthChanged.self) { try PublishMealMonths.told(after: $1, limit: $2, in: $0) },
         .of(FundingChanged.self) { try Funding.page(after: $1, limit: $2, in: $0).map(\.changed) },
         .of(BankDetailsChanged.self, revision: 2) { try $0.bankDetails(after: $1, limit: $2) },
-        .of(DayBooked.self) { try TellBookedDays.told(after: $1, limit: $2, in: $0) },
+        .of(DayBooked.self) { try PublishBookedDays.told(after: $1, limit: $2, in: $0) },
         .facts(ChargesBooked.self) { try ListBookedCharges.told($1, after: $2, limit: $3, in: $0) },
     ]
 
@@ -74,13 +74,13 @@ import Web
             RollUpOrganisations(database: parts.database, logger: parts.logger),
             AccrueSubsidies(database: parts.database, logger: parts.logger),
             ChargeSubscriptions(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TellCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PayContracts(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TellBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TellMealMonths(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishMealMonths(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ListBookedCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),
-            WatchStandbys(database: parts.database, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger),
+            WatchStandbys(database: parts.database, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
         ]
         if let settle = settle(parts) { work.append(AskAboutPayments(settle: settle, logger: parts.logger)) }
         return work

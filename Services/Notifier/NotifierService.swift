@@ -28,8 +28,8 @@ import Web
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
-            HearingChanges(LiveFeed.changes, parts.database), SweepLetters(database: parts.database, logger: parts.logger),
-            SendPings(parts), TellErrands(parts), CountDownProlongations(database: parts.database, logger: parts.logger),
+            ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(database: parts.database, logger: parts.logger),
+            SendPings(parts), SendErrands(parts), CountDownProlongations(database: parts.database, logger: parts.logger),
             CountDownNominals(database: parts.database, logger: parts.logger), SweepNotices(parts),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }

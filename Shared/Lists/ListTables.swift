@@ -14,7 +14,7 @@ public enum ListTables {
 }
 
 /// Deletes uploads after a day, or after the longer time for which their endpoint keeps them.
-public struct ForgetLists: RepeatedWork {
+public struct DeleteOldLists: RepeatedWork {
     public static let name = "old lists forgotten"
 
     let database: Database

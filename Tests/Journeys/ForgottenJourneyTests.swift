@@ -194,7 +194,7 @@ extension ForgottenJourneyTests {
         try await pass(people, access)
         try await six.member("notifier").database.transaction { try correspond(people, in: $0) }
         try await six.member("canteen").database.transaction { tx in
-            try KeepDiet(child: people.child, by: people.mother, isNurse: false)
+            try ChangeDiets(child: people.child, by: people.mother, isNurse: false)
                 .say(.v7(), .allergy, "Стёртина не ест орехов", until: nil, in: tx, at: Date())
         }
         try await ledger.database.transaction { tx in

@@ -100,7 +100,7 @@ extension World {
             let change = ChangeBans(child: world.child, change: .set(ban), by: world.mother)
             _ = try await database.transaction { try change.run(in: $0, Outbox(service: "canteen"), at: Date()) }
             try await database.transaction { tx in
-                try KeepDiet(child: world.child, by: world.mother, isNurse: false)
+                try ChangeDiets(child: world.child, by: world.mother, isNurse: false)
                     .say(diet, .allergy, "Секретина: орехи", until: nil, in: tx, at: Date())
                 try tx.execute(
                     """

@@ -55,7 +55,7 @@ import Web
                     now: now - upload.age, until: upload.until, in: tx)
             }
         }
-        #expect(try await ForgetLists(database, logger: Logger(label: "test")).round() == 2)
+        #expect(try await DeleteOldLists(database, logger: Logger(label: "test")).round() == 2)
         let kept = try await database.rows("select file_name from brought_list order by 1", as: String.self)
         #expect(kept == ["fresh", "waiting"])
     }

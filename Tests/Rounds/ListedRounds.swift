@@ -31,11 +31,11 @@ enum ListedRounds {
             "CompareSales", "DatabaseWatch", "NoteUptime", "RepublishStates", "RollUpOrganisations", "VerifyNightly",
         ],
         "delete by age, with no rule of a school": [
-            "ForgetLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",
+            "DeleteOldLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",
             "SweepWaitingCards", "TendBridge",
         ],
         "pass stored rows on as they are, with no rule of a school": [
-            "LettersOfBefore", "TellStoredCertificates", "TypedCertificateRound",
+            "LettersOfBefore", "PublishStoredCertificates", "TypedCertificateRound",
         ],
         "a failed message is dropped, or waits by itself in the queue of letters": ["ModeReplies", "UrgentLetters"],
     ]
@@ -56,12 +56,12 @@ enum ListedRounds {
         case let work as ContractRound: try await work.round(at: now)
         case let work as CourseRound: try await work.round(at: now)
         case let work as ExportRound: try await work.round(at: now)
-        case let work as TellYearResults: try await work.round(at: now)
+        case let work as PublishYearResults: try await work.round(at: now)
         case is AccrueSubsidies: try await AccrueSubsidies.bringUpToDate(database, at: now)
         case is ChargeSubscriptions: try await ChargeSubscriptions.bringUpToDate(database, parts.outbox, at: now)
         case is PayContracts: try await PayContracts.bringUpToDate(database, parts.outbox, at: now)
-        case let work as TellBookedDays: try await work.tell(at: now)
-        case let work as TellMealMonths: try await work.tell(at: now)
+        case let work as PublishBookedDays: try await work.tell(at: now)
+        case let work as PublishMealMonths: try await work.tell(at: now)
         case let work as CountDownNominals: try await work.tell(at: now)
         case let work as CountDownProlongations: try await work.remind(at: now)
         case let work as any RepeatedWork: try await work.round()

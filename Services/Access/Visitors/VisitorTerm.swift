@@ -27,7 +27,7 @@ enum VisitorTerm {
 }
 
 /// A job that closes past days' visits with no recorded exit, and erases visitors after the school's retention period.
-struct ForgetVisitors: RepeatedWork {
+struct EraseVisitors: RepeatedWork {
     static let name = "visitors of the past"
 
     let database: Database

@@ -58,7 +58,7 @@ extension Diet: Record {
 }
 
 /// Adds, confirms and ends diets: the family or the nurse adds one, the nurse confirms it, either ends it.
-struct KeepDiet {
+struct ChangeDiets {
     /// How many diets one child may have at a time.
     static let maximumCount = 20
     static let maximumLength = 120

@@ -13,7 +13,7 @@ struct DietForm {
             $0 == .allergy ? .tr("An allergy: must not eat") : .tr("A diet: eats otherwise")
         }
         let what = Input.line(
-            "what", .tr("Products or diet"), maximumLength: KeepDiet.maximumLength,
+            "what", .tr("Products or diet"), maximumLength: ChangeDiets.maximumLength,
             hint: .tr("In words that a cook and a cashier understand: nuts, gluten.")
         ).explained(.tr("Say what it is, in up to 120 letters."))
         let until = Input.day("until", .tr("Until when"), hint: .tr("Empty: for good."))
@@ -35,9 +35,9 @@ struct DietForm {
             do {
                 try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)
                 try FormTokens.note(reader.form, made: id, as: "diet", visit, in: tx)
-            } catch KeepDiet.Refused.tooMany {
+            } catch ChangeDiets.Refused.tooMany {
                 throw tooMany
-            } catch KeepDiet.Refused.noConsent {
+            } catch ChangeDiets.Refused.noConsent {
                 throw FieldErrors(Self.inputs.what, DietPage.noConsent(visit))
             }
         }
@@ -60,8 +60,8 @@ struct DietForm {
         return .seeOther(Routes.address("/canteen/children/{child}/diet", child))
     }
 
-    private func keep(_ child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> KeepDiet {
+    private func keep(_ child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> ChangeDiets {
         let isNurse = try Directory.decide(visit.viewer, .confirmDiets, about: .child(child), on: visit.today, in: tx) == .allowed
-        return KeepDiet(child: child, by: visit.viewer.personID, isNurse: isNurse)
+        return ChangeDiets(child: child, by: visit.viewer.personID, isNurse: isNurse)
     }
 }

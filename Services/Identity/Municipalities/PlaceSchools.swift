@@ -51,7 +51,7 @@ struct PlaceSchools: Sendable {
 /// Republishes a municipality, its schools and the rights of its staff under new versions.
 ///
 /// A service that consumed them before its upgrade ignored what it did not know, and never applies a version twice.
-struct RetellMunicipality: Sendable {
+struct RepublishMunicipality: Sendable {
     let id: UUID
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {

@@ -51,7 +51,7 @@ struct FoundSchool: Sendable {
         if !isNew, isMunicipality {
             guard knownName == name else { throw OtherMunicipality(name: knownName) }
             if correctsZone { try transaction.execute("update school set time_zone = \(zone.identifier) where id = \(school)") }
-            try RetellMunicipality(id: school).run(in: transaction, outbox)
+            try RepublishMunicipality(id: school).run(in: transaction, outbox)
         }
         if let known = try Namesake.find(curator, kind: "staff", at: school, in: transaction).first(where: { !$0.hasLeft }) {
             return (school, known.id)

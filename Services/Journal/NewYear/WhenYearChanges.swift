@@ -41,7 +41,7 @@ enum WhenYearChanges {
         }
         // While the change is prepared, the round tells what differs.
         if known.told == nil || !isSame || known.hasEnded != event.ended {
-            try TellYearResults.tell(known.id, at: now, in: tx, outbox)
+            try PublishYearResults.tell(known.id, at: now, in: tx, outbox)
         }
         if let part { try outbox.publish(JournalFollowedYear(part: part), in: tx) }
     }

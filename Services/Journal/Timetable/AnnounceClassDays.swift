@@ -64,7 +64,7 @@ struct AnnounceClassDays {
         try Self.store(changed, in: transaction)
         try outbox.publish(changed, in: transaction)
         try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox)
-        try TellSchoolHours(school: school).run(timetable.ringing, timetable.calendar, on: today, in: transaction, outbox: outbox)
+        try PublishSchoolHours(school: school).run(timetable.ringing, timetable.calendar, on: today, in: transaction, outbox: outbox)
         try PublishSchoolDays(timetable: timetable).run(on: today, in: transaction, outbox: outbox)
         return changed.count
     }

@@ -56,7 +56,7 @@ struct CloseMealMonth {
                 insert into closed_month (school_id, month, closed_at, closed_by, wording)
                 values (\(school), \(closing.first), \(now), \(by), \(JSON(wording)))
                 """)
-            try TellMealMonths.tell(closing, of: books, sums: sums, until: now, isClosed: true, in: transaction, outbox)
+            try PublishMealMonths.tell(closing, of: books, sums: sums, until: now, isClosed: true, in: transaction, outbox)
             closing = closing.next
         }
     }

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Publishes the charges behind the sums of ``TellBookedDays``, so that a consumer with another sum can find the charge that differs.
+/// Publishes the charges behind the sums of ``PublishBookedDays``, so that a consumer with another sum can find the charge that differs.
 struct ListBookedCharges: RepeatedWork {
     static let name = "booked charges"
     /// How many movements one message holds.

@@ -248,7 +248,7 @@ import Testing
             return try admit.letIn(in: tx)
         }
         #expect(outcome == .cameIn)
-        let forget = ForgetVisitors(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let forget = EraseVisitors(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
         #expect(try await forget.forget(at: now) == 1, "nobody has noted that he has gone")
         #expect(try await told() == 2)
         #expect(try await forget.forget(at: now) == 0, "a year is the usual term")

@@ -83,7 +83,7 @@ import Web
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
             try await canteen.database.transaction { tx in
-                let keep = KeepDiet(child: canteen.masha, by: canteen.nurse, isNurse: true)
+                let keep = ChangeDiets(child: canteen.masha, by: canteen.nurse, isNurse: true)
                 try keep.say(.v7(), .allergy, "все орехи", until: nil, in: tx, at: canteen.now)
                 try keep.say(.v7(), .allergy, "глютен", until: nil, in: tx, at: canteen.now + 1)
             }
@@ -109,7 +109,7 @@ import Web
             let home = UUID.v7()
             let nurse = UUID.v7()
             try await canteen.database.transaction { tx in
-                try KeepDiet(child: canteen.masha, by: canteen.nurse, isNurse: true)
+                try ChangeDiets(child: canteen.masha, by: canteen.nurse, isNurse: true)
                     .say(.v7(), .allergy, "орехи", until: nil, in: tx, at: canteen.now)
                 try Directory.apply(
                     [

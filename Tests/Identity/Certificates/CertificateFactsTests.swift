@@ -121,11 +121,11 @@ import Testing
             )
             try tx.execute("update guardianship set ended = true, is_primary = false where guardian_id = \(misha)")
         }
-        let work = TellStoredCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"), portion: 2)
+        let work = PublishStoredCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"), portion: 2)
         #expect(try await work.round() == 6)
         #expect(try await work.round() == 0)
         let printed = try await school.take(CertificatePrinted.self)
-        let again = try await school.database.read { try TellStoredCertificates.printed(after: nil, limit: 10, in: $0) }
+        let again = try await school.database.read { try PublishStoredCertificates.printed(after: nil, limit: 10, in: $0) }
         #expect(printed.count == 3 && again.allSatisfy(printed.contains))
         let number = try await school.database.rows("select number from certificate where child_id = \(anna)", as: String.self)
         #expect(printed.filter { $0.personID == anna }.map(\.number) == number)

@@ -185,7 +185,7 @@ import Web
         let first = try #require(try await turning.told())
         #expect(first.lastDay == Self.day("2026-05-26") && first.nextFirstDay == nil && first.openGrades == [6, 7, 8])
         #expect(first.standings.first { $0.personID == school.masha }?.missingResults == 3)
-        let round = TellYearResults(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let round = PublishYearResults(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
         #expect(try await round.round(at: TurningSchool.noon(june)) == 0)
 
         try await turning.reported.set([.init(pupil: school.masha, year: 2025, part: "year", value: "2")])

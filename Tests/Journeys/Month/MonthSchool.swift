@@ -225,7 +225,7 @@ struct MonthSchool: Sendable {
     /// Lets Ledger publish its sums a minute from now.
     @discardableResult
     func sumUp() async throws -> Int {
-        let work = TellMealMonths(database: site.ledger.database, outbox: site.ledger.outbox, logger: site.ledger.logger)
+        let work = PublishMealMonths(database: site.ledger.database, outbox: site.ledger.outbox, logger: site.ledger.logger)
         let count = try await work.tell(at: site.now + 60)
         try await site.deliver()
         return count

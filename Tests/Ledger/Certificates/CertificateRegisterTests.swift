@@ -21,7 +21,7 @@ import Testing
 
     private func appear(_ pupil: PupilChanged) async throws {
         try await school.database.transaction { [school] tx in
-            try TellCertificates.follow(pupil, version: pupil.version, in: tx)
+            try PublishCertificates.follow(pupil, version: pupil.version, in: tx)
             try WhenPupilAppears(pupil: pupil, version: pupil.version).react(in: tx, school.outbox, at: school.now)
         }
     }

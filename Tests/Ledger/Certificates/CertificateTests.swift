@@ -109,7 +109,7 @@ import Testing
     func told() async throws {
         try await school.open()
         let (child, place, database, outbox, now) = (school.masha, school.school, school.database, school.outbox, school.now)
-        let round = TellCertificates(database: database, outbox: outbox, logger: Logger(label: "test"))
+        let round = PublishCertificates(database: database, outbox: outbox, logger: Logger(label: "test"))
         func enter(_ year: Int, _ roubles: Int64) async throws {
             let certificate = EnterCertificate(
                 child: child, school: place, year: year, number: "0512345678", nominal: Money(roubles: roubles), programmes: 2,

@@ -63,7 +63,7 @@ struct RegisterOfTests {
 
     @discardableResult
     func round(daysLater: Double = 0) async throws -> Int {
-        try await TellCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        try await PublishCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
             .tell(at: school.now + daysLater * 86_400)
     }
 

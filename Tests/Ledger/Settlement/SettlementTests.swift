@@ -91,12 +91,12 @@ import Testing
         let (bun, lunch) = (school.charge(school.masha, 45), school.charge(school.masha, 128, .collective))
         try await school.decide([bun, lunch])
         try await school.withdraw([bun])
-        let days = TellBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let days = PublishBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
         #expect(try await days.tell(at: school.now + 60) == 1)
         #expect(try await days.tell(at: school.now + 120) == 0)
         #expect(try await days.tell(at: school.now + 86_400) == 1)
         #expect(try await days.tell(at: school.now + 86_460) == 0)
-        let told = try await school.database.read { try TellBookedDays.told(after: nil, limit: 9, in: $0) }
+        let told = try await school.database.read { try PublishBookedDays.told(after: nil, limit: 9, in: $0) }
         #expect(told.map(\.count) == [1] && told.map(\.amount) == [.roubles(128)] && told.map(\.version) == [2])
         #expect(told.first?.until == SchoolZone.moscow.start(of: school.today + 1))
         #expect(try await school.said().filter { $0 == DayBooked.name }.count == 2)
@@ -110,7 +110,7 @@ import Testing
         let charges = (1...5).map { school.charge(school.masha, Int64($0) * 10) }
         try await school.decide(charges)
         try await school.withdraw([charges[1]])
-        let days = TellBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let days = PublishBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
         let list = ListBookedCharges(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
         func named() async throws -> [BookedCharge] {
             try await school.database.rows("select body from outbox where type = \(ChargesBooked.name) order by seq", as: Data.self)

@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    private func tellErrands() async throws -> Int { try await TellErrands(try await school.parts).tell(at: Date().addingTimeInterval(61)) }
+    private func tellErrands() async throws -> Int { try await SendErrands(try await school.parts).tell(at: Date().addingTimeInterval(61)) }
 
     private func letters() async throws -> [UUID] {
         try await school.database.rows("select person_id from letter where kind = 'announcement' order by queued_at", as: UUID.self)
@@ -173,7 +173,7 @@ import Testing
         }
         try await hear(1)
         // He stands at the door: nothing is gathered first.
-        let errands = TellErrands(try await school.parts)
+        let errands = SendErrands(try await school.parts)
         #expect(try await errands.tell(at: Date()) == 1)
         #expect(try await letters() == [teacher])
         #expect(try await announcements(teacher).contains("Лосев Фёдор"))

@@ -48,7 +48,7 @@ import Testing
             let viewer = Viewer(personID: person, sessionID: .v7(), rightsNumber: 1, name: "", isPupil: false)
             return try await school.database.read { try StaffErrand.open(for: viewer, on: day, in: $0) }.joined().map(\.kind)
         }
-        let errands = TellErrands(try await school.parts)
+        let errands = SendErrands(try await school.parts)
         let later = Date().addingTimeInterval(3600)
         try await hear(1, isAllowed: nil)
         #expect(try await waiting(head, on: today) == [.controlWorkAsked])

@@ -29,6 +29,6 @@ select put('library_book', 'kind', 'fiction'), put('library_copy'), put('library
 -- served: count(*) = 0 from refusal where id = own()
 select put('device'), put('refusal');
 
--- round ForgetVisitors fails in visitor
+-- round EraseVisitors fails in visitor
 -- served: count(*) = 0 from visitor where id = own()
 select put('visitor');

@@ -35,7 +35,7 @@ select put('gate_passage');
 -- served: count(*) = 1 from closed_year where school_id = own() and year = 2019
 select put('term');
 
--- round TellYearResults fails in year_change
+-- round PublishYearResults fails in year_change
 -- served: told is not null from year_change where id = own()
 select put('year_change', 'year', '2025');
 

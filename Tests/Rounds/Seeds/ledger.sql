@@ -27,20 +27,20 @@ select put('card_payment', 'state', 'open', 'acquirer_id', own()::text, 'ask_at'
 -- served: next_on is null and version = 2 from funding where contract_id = own()
 select put('funding', 'state', 'reserved', 'register_id', own()::text, 'year', '2026', 'parents_part', '0', 'next_on', '2026-11-01');
 
--- round TellCertificates fails in certificate_register
+-- round PublishCertificates fails in certificate_register
 -- served: version = 1 from certificate_register where register_id = own()
 select put('certificate_register', 'version', '0');
 
--- round TellCertificates fails in certificate_account
+-- round PublishCertificates fails in certificate_account
 -- served: school_id is not null from certificate_account where person_id = own()
 select put('certificate_account');
 
--- round TellMealMonths fails in told_month
+-- round PublishMealMonths fails in told_month
 -- served: version = 1 from told_month where school_id = own()
 select put('charge', 'state', 'accepted', 'payee_id', own(3)::text, 'amount', '300', 'decided_at', '2026-11-26 12:00+03',
     'business_on', '2026-11-26', 'month', '2026-11-01', 'purchase', 'personal');
 
--- round TellBookedDays fails in booked_day
+-- round PublishBookedDays fails in booked_day
 -- served: amount = 300 and version = 1 from booked_day where school_id = own()
 select put('charge', 'state', 'accepted', 'payee_id', own(3)::text, 'amount', '300', 'decided_at', '2026-11-26 12:00+03');
 

@@ -1,6 +1,6 @@
 select put_directory();
 
--- round TellErrands fails in staff_errand
+-- round SendErrands fails in staff_errand
 -- served: told_at is not null from staff_errand where id = own()
 select put('staff_errand', 'kind', 'missingMenu', 'heard_at', '2020-01-15');
 

@@ -34,7 +34,7 @@ enum RegisterTerms {
     /// Publishes the terms of a register.
     ///
     /// - Parameter changesNominals: whether its certificates can pay other sums now;
-    ///   `TellCertificates` then publishes each.
+    ///   `PublishCertificates` then publishes each.
     static func tell(_ register: UUID, changesNominals: Bool, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         try transaction.execute(
             """

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 
 /// Publishes a school's usual bells and its holidays, for its public page (NT-08).
-struct TellSchoolHours {
+struct PublishSchoolHours {
     let school: UUID
 
     /// Publishes only if something has changed. The caller must hold a lock on the school.

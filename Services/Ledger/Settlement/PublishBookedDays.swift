@@ -7,7 +7,7 @@ import Postgres
 import Service
 
 /// A job that publishes each school's meal bookings of today a few times an hour, and again when the day is over.
-struct TellBookedDays: RepeatedWork {
+struct PublishBookedDays: RepeatedWork {
     static let name = "booked days"
 
     let database: Database

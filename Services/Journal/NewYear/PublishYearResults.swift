@@ -11,7 +11,7 @@ import Service
 ///
 /// Counting is expensive, so a run first compares a digest of the count's inputs. The digest omits pupils' transfers
 /// but includes the hour. Once the new year has a mark, only the archive's state is still watched.
-struct TellYearResults: RepeatedWork {
+struct PublishYearResults: RepeatedWork {
     static let name = "year results"
     let database: Database
     let outbox: Outbox

@@ -8,7 +8,7 @@ import Service
 import Web
 
 /// The scheduled job that sends new tasks to staff over their announcement channels, one message per group.
-struct TellErrands: RepeatedWork {
+struct SendErrands: RepeatedWork {
     static let name = "errands of staff"
 
     let database: Database

@@ -2,7 +2,7 @@ public import Postgres
 public import ServiceLifecycle
 
 /// Listens for the changes that other copies of the service commit, and wakes the waiters in this one.
-public struct HearingChanges: ServiceLifecycle.Service {
+public struct ListenForChanges: ServiceLifecycle.Service {
     private let changes: CommittedChanges
     private let database: Database
 

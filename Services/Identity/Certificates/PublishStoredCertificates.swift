@@ -8,7 +8,7 @@ import Service
 /// Publishes, once each, what was stored without being published: the numbers of printed statements for Ledger, particulars for Journal.
 ///
 /// It keeps looking, because a copy of an earlier version may store more while both run.
-struct TellStoredCertificates: RepeatedWork {
+struct PublishStoredCertificates: RepeatedWork {
     static let name = "stored certificates told"
     let database: Database
     let outbox: Outbox

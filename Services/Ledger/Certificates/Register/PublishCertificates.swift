@@ -11,7 +11,7 @@ import Service
 ///
 /// Causes are new terms, a transfer, a school that joined or left a municipality,
 /// the eighteenth birthday or the new year. A municipality has tens of thousands, so it works in batches.
-struct TellCertificates: RepeatedWork {
+struct PublishCertificates: RepeatedWork {
     static let name = "certificates"
     private static let portion = 200
 

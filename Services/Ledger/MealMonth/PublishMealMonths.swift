@@ -9,7 +9,7 @@ import Service
 /// A job that publishes the sums of each open month that has changed, and once more when the month is over.
 ///
 /// Canteen compares its sales with them.
-struct TellMealMonths: RepeatedWork {
+struct PublishMealMonths: RepeatedWork {
     static let name = "meal months"
 
     let database: Database

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 
 /// Erases a person's card numbers from the stored readings, refusals and raw messages of devices.
-enum ForgetReadings {
+enum EraseReadings {
     /// Erases the person's card numbers. Call it while the cards and readings are still linked to the person.
     static func of(_ person: UUID, in tx: borrowing Transaction) throws {
         let cards = try Card.all(of: person, in: tx)
