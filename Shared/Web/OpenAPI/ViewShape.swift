@@ -12,6 +12,14 @@ struct ViewShape {
     private(set) var schemas: [String: JSONText] = [:]
     private var names: [ObjectIdentifier: String] = [:]
 
+    /// The names that released documents gave to types which are now called otherwise. Generated clients use them.
+    private static let releasedNames: [Substring: Substring] = [
+        "ImportListPage": "BringListPage",
+        "ImportedListPage": "BroughtListPage",
+        "ImportPlanPage": "BringPlanPage",
+        "ImportTimetablePage": "BringTimetablePage",
+    ]
+
     /// What our values are in JSON.
     private static let known: [ObjectIdentifier: JSONText] = [
         ObjectIdentifier(String.self): ["type": "string"],
@@ -62,7 +70,7 @@ struct ViewShape {
 
     /// `PeoplePage.Person`, without its module.
     private func freeName(for type: Any.Type) -> String {
-        let parts = String(reflecting: type).split(separator: ".").dropFirst()
+        let parts = String(reflecting: type).split(separator: ".").dropFirst().map { Self.releasedNames[$0] ?? $0 }
         let name = parts.filter { !$0.contains("(") && !$0.contains(" ") }.joined(separator: ".").filter { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "." || $0 == "_") }
         var free = name.isEmpty ? "Value" : name
         while schemas[free] != nil || names.values.contains(free) { free += "_" }
