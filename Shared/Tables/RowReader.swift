@@ -266,7 +266,7 @@ struct RowReader {
         -> Table.Row
     {
         var values: [String: String] = [:]
-        var refusals: _ = refusals
+        var refusals = refusals
         // Columns that nobody knows keep their own names: programs may still ask for them.
         for (place, name) in ownNames { values[name] = cells[place] }
         for column in kind.columns {
