@@ -66,7 +66,9 @@ extension Bridge {
     /// Reports a refused call that names no known device, at most once a minute for each caller.
     private func tell(_ reason: RefusedCall.Reason, of caller: FailedSignIns.Caller, as make: DeviceMake, at now: Date) async {
         guard strangers.claim(caller, at: now) else { return }
-        await note(RefusedCall(reason: reason, address: caller.address, nameEnding: String(caller.name.suffix(3))), as: make, of: nil)
+        let ending = String(caller.name.suffix(3))
+        let refused = RefusedCall(reason: reason, address: caller.address, nameEnding: ending, name: caller.name)
+        await note(refused, as: make, of: nil)
     }
 
     /// Logs a refused call and records it for the installer, waiting at most a second for the write.

@@ -78,20 +78,28 @@ struct Bridge: Sendable {
         try await deadline.wait { try await link.publish(messages, from: device) }
     }
 
-    /// Whether the last record of the device's previous call was an old one.
+    /// Whether the undated records with which a call begins are old, by their spread and by what came before the call.
     ///
     /// Outside a backlog, a call with only today's records does not read the controller's memory.
     private func continuesOldLog(_ call: Translation, of device: BridgedDevice, by deadline: CallDeadline) async throws -> Bool {
         let now = clock()
         let today = device.zone.day(of: now)
-        let isInBacklog = link.lastMemory(of: device)?.state.backlog?.isAmongOld(at: now) == true
-        guard call.days.contains(where: { isInBacklog || LogAges.age(of: $0, today: today) != 0 }) else { return false }
-        return try await deadline.wait {
-            try await link.change(memoryOf: device) { memory in
-                let backlog = Backlog(call, after: memory.state.backlog, at: now, today: today)
-                memory.state.backlog = backlog
-                return backlog.followsOld
+        let isInBacklog = link.lastMemory(of: device)?.state.isInBacklog(at: now) == true
+        let isAllOfToday = call.days.allSatisfy { LogAges.age(of: $0, today: today) == 0 }
+        guard !call.days.isEmpty, isInBacklog || !isAllOfToday else { return false }
+        do {
+            return try await deadline.wait {
+                try await link.change(memoryOf: device) { memory in
+                    if device.settings.isAlwaysHeard { memory.state.called(by: nil, at: now) }
+                    let backlog = Backlog(call, after: memory.state.backlog, at: now, today: today)
+                    memory.state.backlog = backlog
+                    return backlog.followsOld
+                }
             }
+        } catch {
+            // Today's records only end a backlog, so they go on without the memory.
+            guard isAllOfToday else { throw error }
+            return false
         }
     }
 

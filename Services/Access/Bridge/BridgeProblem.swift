@@ -15,7 +15,7 @@ enum BridgeProblem: Sendable, Equatable {
         case .callTooLarge: "A call of the device was too large for the bridge."
         case .unreadableRecords: "Unreadable records were left out: %@."
         case .outdatedRecords: "Records older than 45 days were left out: %@. If they are new, set the clock."
-        case .oldRecordsWithoutTime: "Records with a reset clock among those of earlier days were left out: %@."
+        case .oldRecordsWithoutTime: "Old records with a reset clock were left out: %@."
         case .accessControlMode: "The terminal is in the mode A&C PUSH instead of T&A PUSH."
         case .unknownTable: "The terminal sends records of an unknown kind. They are not acknowledged."
         case .unknownAccessPoint: "No device is registered for access point %@."

@@ -30,6 +30,16 @@ struct Translation: Sendable, Equatable {
         days.append(day)
     }
 
+    /// Returns the minutes that a reset clock has counted over the undated records with which the call begins.
+    func undatedSpread(today: Day) -> Int {
+        let undated = days.prefix { LogAges.age(of: $0, today: today) == nil }.count
+        let minutes = readings.prefix(undated).compactMap { reading -> Int? in
+            let clock = (reading.at ?? "").dropFirst("2000-01-01T".count).split(separator: ":").compactMap { Int($0) }
+            return clock.count < 2 ? nil : clock[0] * 60 + clock[1]
+        }
+        return (minutes.max() ?? 0) - (minutes.min() ?? 0)
+    }
+
     /// Leaves out the old records that Access would move to the present. A terminal sends its whole log when it is first connected.
     ///
     /// - Parameters:

@@ -92,7 +92,7 @@ struct DeviceInputs: Inputs {
     ///   - others: the devices of its school.
     func shown(_ device: Device?, of make: DeviceMake, among others: [Device], in form: FormRenderer) -> Shown {
         let visit = form.visit
-        let settings = device?.settings ?? DeviceSettings(make: make)
+        let settings = device?.settings ?? DeviceSettings(make: make, keepsList: DeviceSettings(make: make).getsNoCards)
         let renaming = device == nil ? nil : visit.tr("After a change of its name the device must be set up anew; its password stays.")
         let ways: [(Direction?, String)] = [(.entered, visit.tr("in only")), (.left, visit.tr("out only"))]
         var fields = [
@@ -117,8 +117,12 @@ struct DeviceInputs: Inputs {
         func tick(_ input: Input<Bool>, _ setting: DeviceSettings.Key, _ isOn: Bool, _ label: String) -> [Shown.Tick] {
             make.has(setting) ? [Shown.Tick(name: input.name, label: label, isTicked: form.reader.map { $0[input] == true } ?? isOn)] : []
         }
+        var keeping = visit.tr("It keeps the list of cards that open")
+        if make == .ironLogic, device?.settings.keepsList != true {
+            keeping += " " + visit.tr("(the cards that it has now are erased)")
+        }
         let ticks = [
-            tick(list, .keepsList, settings.keepsList, visit.tr("It keeps the list of cards that open")),
+            tick(list, .keepsList, settings.keepsList, keeping),
             tick(online, .asksOnline, settings.asksOnline, visit.tr("It asks the server at every card")),
             tick(signsOfLife, .sendsSignsOfLife, settings.sendsSignsOfLife, visit.tr("It sends its status at least every five minutes")),
             tick(passageSensor, .hasPassageSensor, settings.hasPassageSensor, visit.tr("It has a passage sensor")),

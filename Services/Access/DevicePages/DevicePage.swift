@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -26,7 +27,7 @@ struct DevicePage: Page {
     /// Whether `connection` holds a new password, which is shown this once.
     let isPasswordNew: Bool
     let connection: Connection
-    /// Sentences on the delivery of the device's allow-list; empty for a device without a list.
+    /// Sentences on the delivery of the device's allow-list; empty for a device that needs none.
     let list: [String]
     let reader: ReaderForm.Shown
     let messages: [Message]
@@ -52,11 +53,18 @@ extension DevicePage {
         let form = errors[ReaderForm.number] == nil ? sent : FormRenderer(for: visit, typed: nil)
         let read = try await desk.database.read { tx in
             guard let device = try Device.device(id, in: tx), !device.isEnded else { throw Problem.notFound }
+            let list = try AllowList.state(of: device, in: tx)
+            let school = device.schoolID
+            var holders: [UUID: Reader] = [:]
+            if let list, try Directory.schools(of: visit.viewer, .manageCards, in: tx).map(\.id).contains(school) {
+                let named = list.alike + list.tooShort + list.doubtful
+                holders = try Reader.these(named.map(\.personID), at: school, in: tx)
+            }
             return (
                 device: device, others: try Device.all(of: device.schoolID, in: tx),
                 health: try DeviceHealth.all(of: device.schoolID, at: now, in: tx)[id],
                 messages: try DeviceMessage.last(of: device, in: tx),
-                list: try AllowList.state(of: device, in: tx)
+                list: list, holders: holders
             )
         }
         let device = read.device
@@ -70,16 +78,16 @@ extension DevicePage {
             visit.warnings(about: device, read.health, among: read.others) + [visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
         isPasswordNew = password != nil
         connection = Connection(of: device, password: password, desk.addresses, desk.broker, visit)
-        list = device.settings.keepsList ? visit.sentences(about: read.list) : []
+        if device.settings.getsNoCards {
+            list = [visit.tr("Cards given here do not open it. In its settings, tick that it keeps the list.")]
+        } else {
+            list = device.settings.keepsList ? visit.sentences(about: read.list, holders: read.holders) : []
+        }
         reader = ReaderForm.shown(for: device, in: sent)
         var saved: [String] = [visit.tr("The settings are saved."), reader.state]
         if device.settings.keepsList { saved.append(visit.tr("Look again in a minute, to see whether the list leaves cards out.")) }
         done = notice ?? (visit.isAsked(.saved) ? saved.joined(separator: " ") : nil)
-        let all = read.messages.map { message in
-            Message(
-                time: visit.format.moment(message.receivedAt, now: now), kind: visit.title(of: message.kind), body: message.body,
-                fault: message.fault.map(visit.explanation))
-        }
+        let all = read.messages.map { visit.shown($0, of: device) }
         // Signs of life come so often that only the last of them is shown unfolded.
         var kinds: Set<DeviceMessage.Kind> = []
         let open = read.messages.indices.filter { index in

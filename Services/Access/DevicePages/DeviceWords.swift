@@ -45,13 +45,38 @@ extension Visit {
         case .wrongAddress: tr("The call came from an address that is not allowed.")
         case .noPassword:
             tr("A device of this make calls without name and password. If it is this one, set it up as «How to connect it» says.")
+                + " " + tr("It may also be another school's.")
         case .unknownCaller:
             tr("A device of this make calls under an unknown name or serial number. If it is this one, correct it; case counts.")
+                + " " + tr("It may also be another school's.")
         case .accessControlMode:
             tr("The terminal is in access-control mode (A&C PUSH), so its passages are not taken. Set its «Device Type» to T&A PUSH.")
                 + " " + tr("Save its log and users first: switching may erase them.")
         case .oldWithoutTime: tr("Readings with a reset clock among those of earlier days were left out.")
         }
+    }
+
+    /// Returns a message as its device's page shows it. What the bridge has written is said in words.
+    func shown(_ message: DeviceMessage, of device: Device) -> DevicePage.Message {
+        var body = message.body
+        var fault = message.fault.map(explanation)
+        switch message.fault {
+        case .reportsProblem where device.settings.make != .own:
+            if let problem = ReadStatus(Array(body.utf8)).status.problem {
+                fault = problem
+                body = ""
+            }
+        case .accessControlMode: body = ""
+        case .noPassword, .unknownCaller:
+            let parts = body.split(separator: " ").map { part -> String in
+                guard part.hasPrefix("…") else { return tr("Its address: %@", String(part)) }
+                return tr("The end of its name or serial number: %@", String(part))
+            }
+            body = parts.joined(separator: "\n")
+        default: break
+        }
+        let time = format.moment(message.receivedAt, now: now)
+        return DevicePage.Message(time: time, kind: title(of: message.kind), body: body, fault: fault)
     }
 
     func lastHeard(_ health: DeviceHealth?) -> String {
@@ -72,7 +97,9 @@ extension Visit {
     }
 
     /// Returns sentences on a device's allow-list: its version, what is confirmed, and which cards are left out.
-    func sentences(about list: AllowList.State?) -> [String] {
+    ///
+    /// - Parameter holders: of the cards that are named; empty for a viewer who may not see them.
+    func sentences(about list: AllowList.State?, holders: [UUID: Reader]) -> [String] {
         guard let list else { return [tr("The list is being made.")] }
         var said = [tr("Cards in the list: %@. Its version: %@.", list.cards, "\(list.version)")]
         if list.isConfirmed, let time = list.confirmedAt {
@@ -82,8 +109,12 @@ extension Visit {
         } else {
             said.append(tr("The device has not confirmed any list yet."))
         }
+        func label(_ card: Card) -> String {
+            let number = card.written ?? card.number.text
+            return holders[card.personID]?.listedName.map { "\(number) (\($0))" } ?? number
+        }
         func numbers(_ cards: [Card]) -> String {
-            cards.prefix(10).map { $0.written ?? $0.number.text }.joined(separator: "; ") + (cards.count > 10 ? " … (\(cards.count))" : "")
+            cards.prefix(10).map(label).joined(separator: "; ") + (cards.count > 10 ? " … (\(cards.count))" : "")
         }
         if !list.alike.isEmpty {
             said.append(tr("Left out, because its reader cannot tell them from another card: %@. Replace them.", numbers(list.alike)))
@@ -106,6 +137,8 @@ extension Visit {
         var tags: [Tag] = []
         if health?.isSilent == true { tags.append(.alarm(tr("is silent"))) }
         if health?.isListBehind == true { tags.append(.alarm(tr("has not confirmed its list"))) }
+        if device.settings.keepsList, health?.lacksCards == true { tags.append(.alarm(tr("some cards are left out"))) }
+        if device.settings.getsNoCards { tags.append(.wait(tr("gets no cards"))) }
         if let server = device.settings.server, !others.contains(where: { $0.name == server && !$0.isEnded }) {
             tags.append(.alarm(tr("its server is out of service")))
         }
@@ -113,7 +146,7 @@ extension Visit {
         case nil, .wrongClock: break
         case .reportsProblem: tags.append(.wait(tr("reports a problem")))
         case .wrongPassword, .wrongAddress: tags.append(.wait(tr("is not let in")))
-        case .noPassword, .unknownCaller: tags.append(.wait(tr("perhaps is not let in")))
+        case .noPassword, .unknownCaller: tags.append(.wait(tr("an unknown device calls the server")))
         case .accessControlMode: tags.append(.alarm(tr("is in the mode A&C PUSH")))
         default: tags.append(.wait(tr("its last message was wrong")))
         }

@@ -117,6 +117,9 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     /// Whether the device polls or sends heartbeats at night and on holidays too.
     var isAlwaysHeard: Bool { make.has(.pollSeconds) || sendsSignsOfLife }
 
+    /// Whether the device is a controller that could be told the school's cards, and neither keeps the list nor asks.
+    var getsNoCards: Bool { make != .own && make.has(.keepsList) && !keepsList && !asksOnline }
+
     /// The settings that differ from the defaults although the make does not have them.
     var foreign: [Key] {
         let usual = DeviceSettings(make: make)

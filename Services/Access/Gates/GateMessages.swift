@@ -38,6 +38,10 @@ struct RefusedCall: Codable, Sendable, Equatable {
     let address: String
     /// The last characters of the caller's name or serial number. The whole may be a secret, or another school's.
     var nameEnding = ""
+    /// The whole name or serial number, by which the caller's school is guessed. It is never sent or stored.
+    var name = ""
+
+    private enum CodingKeys: String, CodingKey { case reason, address, nameEnding }
 }
 
 /// `device.<name>.question`: may this card pass here now?

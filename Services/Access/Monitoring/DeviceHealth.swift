@@ -14,6 +14,8 @@ struct DeviceHealth: Sendable, Equatable {
     var fault: DeviceMessage.Fault?
     /// Whether the device was repeatedly sent changes of its list, and has confirmed none.
     var isListBehind = false
+    /// Whether good cards are left out of the device's list.
+    var lacksCards = false
 
     private static let refusals: [String] = RefusedCall.Reason.allCases.map(\.rawValue)
 
@@ -34,6 +36,10 @@ struct DeviceHealth: Sendable, Equatable {
             """
             select device.id, heard.at as heard_at,
                 (select since from device_silence s where s.device_id = device.id and not s.ended) as silent_since,
+                exists (
+                    select from list_delivery d join allow_list l on l.id = d.list_id
+                    where d.device_id = device.id and cardinality(l.alike) + cardinality(l.too_short) > 0
+                ) as lacks_cards,
                 (select fault from (
                     select distinct on (kind) fault, received_at from device_message m
                     where m.device_id = device.id and m.received_at > \(now - 86_400) order by kind, received_at desc, id desc
@@ -48,7 +54,10 @@ struct DeviceHealth: Sendable, Equatable {
             let fault = try row["fault", as: String?.self].flatMap(DeviceMessage.Fault.init(rawValue:))
             let id: UUID = try row["id"]
             let isSilent: Bool = since.map { (heardAt ?? $0) <= $0 } ?? false
-            return (id, DeviceHealth(heardAt: heardAt, isSilent: isSilent, fault: fault, isListBehind: behind.contains(id)))
+            let health = DeviceHealth(
+                heardAt: heardAt, isSilent: isSilent, fault: fault, isListBehind: behind.contains(id),
+                lacksCards: try row["lacks_cards", as: Bool.self])
+            return (id, health)
         }
         return Dictionary(rows) { first, _ in first }
     }

@@ -125,6 +125,30 @@ import Testing
         #expect(health.values.count { $0.heardAt != nil } == 1 && health.values.count { $0.fault != nil } == 3)
     }
 
+    @Test(
+        "a refused call is kept from other schools if a near serial number or a listed address points to one",
+        arguments: [
+            ("ck3907", "10.0.0.9", ["near"]), ("ZZ555", "10.0.0.7", ["listed"]), ("ZZ555", "10.0.0.9", ["far", "near"]),
+        ])
+    func refusedCallOfOneSchool(serial: String, address: String, shownAt: [String]) async throws {
+        let terminals = [
+            "near": DeviceSettings(make: .zkTeco, serial: "CK39077"),
+            "far": DeviceSettings(make: .zkTeco, serial: "AB128001"),
+            "listed": DeviceSettings(make: .zkTeco, serial: "EF64", addresses: ["10.0.0.7"]),
+        ]
+        let site = SchoolWithLists()
+        let outbox = site.outbox
+        for (name, settings) in terminals {
+            let device = RegisterDevice(school: .v7(), name: name, place: "Вход", direction: nil, settings: settings)
+            _ = try await site.database.transaction { try device.run(in: $0, outbox: outbox) }
+        }
+        let refused = RefusedCall(reason: .unknownCaller, address: address, name: serial)
+        try await copy(of: site).link.note(refused, as: .zkTeco, of: nil)
+        let shown = try await site.database.rows(
+            "select name from device_message join device d on d.id = device_id order by name", as: String.self)
+        #expect(shown == shownAt)
+    }
+
     @Test("AX-01: a terminal's own user 1 is not the list's user 1")
     func terminalUsers() async throws {
         let site = SchoolWithLists()

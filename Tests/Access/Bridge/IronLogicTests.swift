@@ -90,6 +90,30 @@ import Testing
         #expect(BridgeProblem.unreadableRecords(4).text == "Пропущено нечитаемых записей: 4.")
     }
 
+    @Test("a log that begins with a reset clock is old at first contact, after a silence, and if it spreads over hours")
+    func resetClockFirst() async throws {
+        let site = site()
+        func kept(_ times: String...) async throws -> Int {
+            let reply = try await site.client.say(events(times.map { event(4, "2000-01-01 \($0):00") }))
+            #expect(taken(reply) == times.count)
+            return site.readings().count
+        }
+        #expect(try await kept("08:05") == 0)
+        for _ in 0..<8 {
+            site.pass(seconds: 1800)
+            try await site.client.say(#"{"id":2,"operation":"ping","active":1,"mode":0}"#)
+        }
+        #expect(try await kept("00:01", "00:03") == 2)
+        #expect(try await kept("08:00", "11:00", "14:00") == 0)
+        #expect(try await kept("14:05") == 0)
+        site.pass(seconds: 5 * 3600)
+        try await site.client.say(#"{"id":1,"operation":"power_on","active":0,"mode":0}"#)
+        #expect(try await kept("00:02") == 0)
+        try await site.client.say(events([event(4)]))
+        #expect(site.readings().count == 1)
+        #expect(try await kept("00:04") == 1)
+    }
+
     @Test("a call is bounded in bytes, events and replies")
     func bounds() async throws {
         let site = site(DeviceSettings(make: .ironLogic, keepsList: true))

@@ -13,11 +13,11 @@ import Testing
 
 @Suite("The installer's pages", .serialized, .database(AccessService.migrations)) struct DevicePageTests {
     private let school = SchoolWithLibrary()
+    private let installerID = UUID.v7()
     private var devices: String { "/access/schools/\(school.school.text)/devices" }
 
     private func story(_ tell: @escaping @Sendable (Browser) async throws -> Void) async throws {
-        try await school.story { [school] client in
-            let person = UUID.v7()
+        try await school.story { [school, person = installerID] client in
             let role = RoleHeld(schoolID: school.school, role: .operatorOfSystem)
             try await school.database.transaction {
                 _ = try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [role], children: []))], in: $0)
@@ -104,6 +104,66 @@ import Testing
                 try await school.database.transaction { try DeviceMessage.note([message], in: $0) }
                 #expect(try await installer.get(devices).body.contains("не может войти") == (fault != nil))
             }
+        }
+    }
+
+    @Test("the form offers a controller its list, and one that gets no cards is warned of") func noCards() async throws {
+        try await story { [self] installer in
+            for make in DeviceMake.allCases {
+                let page = try await installer.get("\(devices)?make=\(make.rawValue)").body
+                #expect(page.contains(#"name="list" value="yes" checked"#) == [.ironLogic, .zkTeco].contains(make))
+            }
+            let form = ["make": "ironlogic", "name": "gate-1", "place": "Двор"]
+            _ = try await installer.post(devices, form)
+            let gate = try await device("gate-1")
+            let path = "/access/devices/\(gate.id.text)"
+            #expect(gate.settings == DeviceSettings(make: .ironLogic))
+            #expect(try await installer.get(path).body.contains("карты его не открывают"))
+            _ = try await installer.post(path, form.merging(["online": "yes"]) { $1 })
+            #expect(try await !installer.get(path).body.contains("не получает карты"))
+        }
+    }
+
+    @Test("cards with one short code tag the device, and only who manages cards reads whose they are")
+    func alikeCards() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["make": "ironlogic", "name": "gate-1", "place": "Двор", "list": "yes"])
+            let path = "/access/devices/\(try await device("gate-1").id.text)"
+            #expect(try await !installer.get(devices).body.contains("не все карты в списке"))
+            try await school.database.transaction { [school] tx in
+                let number = try CardNumber("0085120647")
+                _ = try AssignCard(person: school.pupils[1], number: number, written: "0085120647", kind: .serviceCard)
+                    .run(in: tx, outbox: school.outbox)
+            }
+            _ = try await SchoolWithLists.sent(at: Date(), in: school.database)
+            #expect(try await installer.get(devices).body.contains("не все карты в списке"))
+            let unnamed = try await installer.get(path).body
+            #expect(unnamed.contains(SchoolWithLibrary.card) && !unnamed.contains("Белова"))
+
+            let roles = [.operatorOfSystem, .secretary].map { RoleHeld(schoolID: school.school, role: $0) }
+            let rights = Told(RightsChanged(personID: installerID, version: 2, roles: roles, children: []))
+            try await school.database.transaction { _ = try Directory.apply([rights], in: $0) }
+            let named = try await installer.get(path).body
+            #expect(named.contains("0001234567 (Белова") && named.contains("0085120647 (Волков"))
+        }
+    }
+
+    @Test("the bridge's problems and an unknown caller are said in words") func words() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["make": "ironlogic", "name": "gate-1", "place": "Двор"])
+            let gate = try await device("gate-1")
+            let status = try JSONEncoder().encode(GateStatus(problem: BridgeProblem.oldRecordsWithoutTime(19).text))
+            try await school.database.transaction { tx in
+                let refused = RefusedCall(reason: .noPassword, address: "10.0.0.7", nameEnding: "001")
+                try refused.note(for: [gate], at: Date(), in: tx)
+                let problem = DeviceMessage(
+                    device: gate.name, kind: .status, receivedAt: Date(), body: status, fault: .reportsProblem)
+                try DeviceMessage.note([problem], in: tx)
+            }
+            let page = try await installer.get("/access/devices/\(gate.id.text)").body
+            #expect(page.contains(#"<p class="wrong">Пропущено старых записей со сброшенными часами: 19.</p>"#))
+            #expect(page.contains("серийного номера: …001") && page.contains("другой школы"))
+            #expect(!page.contains("&quot;problem&quot;") && !page.contains("не может войти"))
         }
     }
 

@@ -71,6 +71,8 @@ struct ControllerState: Codable, Sendable, Equatable {
     private static let mostSent = 300
     /// After this time another bridge may have served the controller.
     private static let longestSilence: TimeInterval = 3 * 86_400
+    /// The silence after which stored records are a backlog. Up to an hour of it may be the age of `calledAt`.
+    private static let silenceBeforeBacklog: TimeInterval = 2 * 3600
 
     /// The newest version of the list of which the controller has confirmed every command.
     var confirmedVersion: Int64 = 0
@@ -117,7 +119,13 @@ struct ControllerState: Codable, Sendable, Equatable {
             (isKnown, confirmedVersion, isOnline) = (false, 0, nil)
         }
         self.serial = serial ?? self.serial
+        if silence ?? .infinity > Self.silenceBeforeBacklog { backlog = Backlog(afterSilenceUntil: now) }
         if silence ?? .infinity > 3600 { calledAt = now }
+    }
+
+    /// Whether a call arriving now would follow an old record or a long silence.
+    func isInBacklog(at now: Date) -> Bool {
+        backlog?.isAmongOld(at: now) == true || now > (calledAt ?? now) + Self.silenceBeforeBacklog
     }
 
     /// Marks every held card as in doubt, so that all are rewritten without being removed first.
