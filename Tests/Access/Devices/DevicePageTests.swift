@@ -107,7 +107,8 @@ import Testing
         }
     }
 
-    @Test("the form offers a controller its list, and one that gets no cards is warned of") func noCards() async throws {
+    @Test("the form offers a controller its list, and one that gets no cards is warned of")
+    func noCards() async throws {
         try await story { [self] installer in
             for make in DeviceMake.allCases {
                 let page = try await installer.get("\(devices)?make=\(make.rawValue)").body
@@ -127,7 +128,8 @@ import Testing
     @Test("cards with one short code tag the device, and only who manages cards reads whose they are")
     func alikeCards() async throws {
         try await story { [self] installer in
-            _ = try await installer.post(devices, ["make": "ironlogic", "name": "gate-1", "place": "Двор", "list": "yes"])
+            let form = ["make": "ironlogic", "name": "gate-1", "place": "Двор", "list": "yes"]
+            _ = try await installer.post(devices, form)
             let path = "/access/devices/\(try await device("gate-1").id.text)"
             #expect(try await !installer.get(devices).body.contains("не все карты в списке"))
             try await school.database.transaction { [school] tx in
