@@ -259,7 +259,8 @@ private struct ChangingSchool: Sendable {
             let school = cabinet.school
             let now = SchoolOfTests.noon
             let head = UUID.v7()
-            let itself = SchoolChanged(schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
+            let itself = SchoolChanged(
+                schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
             let rights = RightsChanged(
                 personID: head, version: 1, roles: [RoleHeld(schoolID: school.school, role: .director, classID: nil)], children: [])
             try await school.database.transaction { tx in
