@@ -47,6 +47,12 @@ import Testing
         return try await school.database.transaction { [school] in try list.run(in: $0, at: school.now) }
     }
 
+    @Test("The column of ISBN is offered in capitals, and is found in any case") func isbnTitle() throws {
+        #expect(ImportBooks.kind.column("isbn")?.title == "ISBN")
+        let file = try TableFile(text: "Название;isbn\nАлгебра;9785091025347")
+        #expect(FileColumns(of: file, as: ImportBooks.kind)?.columns.map(\.meaning) == ["title", "isbn"])
+    }
+
     @Test("«То же» and ditto marks repeat the row above, and the count says whether a number is a shortened range")
     func inventoryBook() async throws {
         try await school.open()

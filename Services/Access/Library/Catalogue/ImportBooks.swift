@@ -23,7 +23,8 @@ struct ImportBooks {
             .init(
                 "author", "автор", "авторы", "автор, авторы", "автор книги", "автор учебника", "автор/авторский коллектив", "ФИО автора",
                 value: .line),
-            .init("year", "год издания", "год", "год выпуска", "год изд.", value: .number), .init("isbn", "isbn", value: .line),
+            .init("year", "год издания", "год", "год выпуска", "год изд.", value: .number),
+            .init("isbn", "ISBN", value: .line),
             .init(
                 "kind", "вид", "вид литературы", "тип",
                 value: .word([
