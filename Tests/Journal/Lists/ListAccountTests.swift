@@ -131,6 +131,23 @@ import Testing
         }
     }
 
+    @Test("A list of lessons with no known column is asked about", arguments: ["list.csv", "list.xlsx"])
+    func unknownColumns(name: String) async throws {
+        try await school.open()
+        try await school.serve { [school] client in
+            let deputy = try await school.reader(school.director, client)
+            let files = "/journal/schools/\(school.school.text)/timetable-files"
+            let text = "Кто;Когда;Какой;Что;Ведёт;Где\n5А;Пн;1;История;Дроздова А. И.;102"
+            let list = name == "list.csv" ? Data(text.utf8) : SampleBook(text).xlsx
+            let sent = try await deputy.post(files, ["from": "2026-11-23"], file: "file", named: name, list)
+            let question = try #require(sent.location)
+            #expect(question.hasSuffix("/columns"))
+            let meanings = ["column-0": "class", "column-1": "day", "column-2": "number", "column-3": "subject"]
+            let preview = try #require(try await deputy.post(question, meanings).location)
+            #expect(try await deputy.get(preview).body.contains("История"))
+        }
+    }
+
     @Test("A timetable that an earlier version has stored is previewed and taken", arguments: [false, true])
     func earlier(hasItsFile: Bool) async throws {
         try await school.open()

@@ -120,10 +120,12 @@ struct FileTimetable: Codable, Sendable, Equatable {
             guard count <= Self.maximumLessons else { throw .tooManyLessons }
         }
         guard count > 0 else {
-            let missing = FileColumns(of: file, as: columns)?.missing ?? []
+            let found = FileColumns(of: file, as: columns)
+            let missing = found?.missing ?? []
             let grid = grids.lazy.compactMap(\.grid).first { !$0.left.isEmpty } ?? grids.lazy.compactMap(\.grid).first
             if missing.count == 1 || missing.count == 2 && !missing.contains("предмет") { throw .missing(columns: missing) }
             if grid?.left.isEmpty ?? true, sheets.contains(where: Self.isByTeachers) { throw .foreign(Self.byTeachers) }
+            if let found, !missing.isEmpty, Self.isList(found) { throw .missing(columns: missing) }
             guard let grid else { throw .unknownKind }
             self.init(left: grid.left)
             return
@@ -162,6 +164,17 @@ struct FileTimetable: Codable, Sendable, Equatable {
     private static func grid(of sheet: Sheet) throws(Refused) -> Grid? {
         if let rows = try HallRows(sheet), !(rows.lessons.isEmpty && rows.left.isEmpty) { return (rows.lessons, rows.left, rows.account) }
         return try HallGrid(sheet).map { ($0.lessons, $0.left, $0.account) }
+    }
+
+    /// Whether a table has a lesson in each row, whatever its titles: classes or days run down a column, not across.
+    private static func isList(_ table: FileColumns) -> Bool {
+        func isClassOrDay(_ text: String) -> Bool {
+            let words = HallWords(text)
+            return words.schoolClass != nil || words.day != nil
+        }
+        let columns = table.columns
+        return columns.count > 3 && !columns.contains { isClassOrDay($0.title) }
+            && columns.contains { !$0.examples.isEmpty && $0.examples.allSatisfy(isClassOrDay) }
     }
 
     /// Whether a column names teachers, and classes stand in several columns beside them.
