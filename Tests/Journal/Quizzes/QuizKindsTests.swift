@@ -4,6 +4,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -104,6 +105,49 @@ import Web
             _ = try await teacher.post("\(quiz)/list/confirmation", seen)
             #expect(try await stored().map(\.rightWords) == ["4"])
         }
+    }
+
+    @Test("a text that is a table with strange titles is asked about, sent or pasted", arguments: [false, true])
+    func columnsOfText(isPasted: Bool) async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let quiz = try await make(teacher)
+            let text = "Формулировка;Ключ;Вес\nДважды два?;4;1\nКто не рыба: кит, сом, ёрш, язь, линь?;кит;2"
+            let path = "\(quiz)/list/preview"
+            let sent =
+                isPasted
+                ? try await teacher.post(path, ["text": text.replacing(";", with: "\t")])
+                : try await teacher.post(path, [:], file: "file", named: "вопросы.csv", Data(text.utf8))
+            let question = try #require(sent.location)
+            #expect(question.hasSuffix("/columns"))
+            #expect(Self.whole(try await teacher.get(question)).contains("Формулировка"))
+            let answer = ["column-0": "question", "column-1": "right", "column-2": "points"]
+            let address = try #require(try await teacher.post(question, answer).location)
+            let preview = Self.whole(try await teacher.get(address))
+            #expect(preview.contains("/columns"))
+            _ = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: preview)])
+            #expect(try await stored().map(\.rightWords) == ["4", "кит"])
+        }
+    }
+
+    @Test(
+        "written questions with semicolons, commas or tabs are no table",
+        arguments: [
+            "Назовите реки; озёра\nОпишите горы; равнины", "Назовите реки, озёра\nОпишите горы, равнины",
+            "Где точка (2;3)?\nГде точка (4;5)?", "1.\tНазовите реки\n2.\tОпишите горы",
+            "Решите систему;найдите корни\n= 2;3", "Столица? {=Канберра;город}\nРека? {=Лена;река}",
+        ])
+    func writtenQuestions(text: String) async throws {
+        #expect(TextTable(try TableFile(text: text)) == nil)
+        let read = try await QuestionList.read(Data(text.utf8), name: "вопросы.txt")
+        #expect(read.questions.map(\.text) == (try QuestionList.read(text: text)).questions.map(\.text))
+    }
+
+    @Test("a table in which only the questions' column is known has a question in each row")
+    func onlyQuestionsKnown() async throws {
+        let text = "Вопрос;Ожидаем\nДважды два?;4\nТрижды три?;9"
+        let read = try await QuestionList.read(Data(text.utf8), name: "вопросы.csv")
+        #expect(read.questions.map(\.text) == ["Дважды два?", "Трижды три?"])
     }
 
     @Test("a list that an earlier version left waiting is added") func earlierList() async throws {

@@ -51,10 +51,8 @@ struct QuestionImporter: UploadReceiver {
             if list == QuestionList() { throw FieldErrors(Self.inputs.text, visit.tr("There is no question in it.")) }
             return try received(list, text, file, visit)
         } catch let refused as FileRefused where !refused.isTooLarge {
-            // A workbook without a known column of questions is asked about. A text is read as written questions.
-            guard let table = try? await TableFile.read(file.content, name: file.name), table.plainText == nil else {
-                throw refused
-            }
+            // A table without a known column of questions is asked about. Other text is read as written questions.
+            guard let table = try? await Self.table(in: file), table.plainText == nil else { throw refused }
             let kind = try await columnNames(visit).callsColumns(of: QuestionTable.kind())
             guard FileColumns(of: table, as: kind)?.missing.isEmpty == false else { throw refused }
             return try received(QuestionList(), text, file, visit, asksForColumns: true)
@@ -63,7 +61,7 @@ struct QuestionImporter: UploadReceiver {
 
     func columns(of upload: ImportedFile<Int>, _ visit: Visit) async throws -> ColumnChoice {
         guard upload.outcome == nil else { throw Problem.notFound }
-        let file = try await TableFile.read(upload.content, name: upload.fileName)
+        let file = try await Self.table(in: FormFile(name: upload.fileName, content: upload.content))
         let names = try await columnNames(visit)
         let titles = FileColumns(of: file, as: names.callsColumns(of: QuestionTable.kind()))?.columns.map(\.title)
         let kind = ColumnQuestion.Kind(QuestionTable.kind(withTitles: titles ?? []), "A list of questions")
@@ -87,9 +85,20 @@ struct QuestionImporter: UploadReceiver {
     }
 
     /// Returns what was pasted and the file, which is empty where none was chosen.
+    /// A table that was pasted alone becomes a file without a name.
     func sent(_ visit: Visit) async throws -> (text: String, file: FormFile) {
         let (text, file) = try await visit.formReader().read(Self.inputs.text, Self.inputs.file)
-        return (text, file ?? FormFile(name: "", content: Data()))
+        if let file, !file.content.isEmpty { return (text, file) }
+        let isTable = try await BackgroundThread.run { (try? TableFile(text: text)).flatMap { TextTable($0) } != nil }
+        return (isTable ? "" : text, FormFile(name: "", content: isTable ? Data(text.utf8) : Data()))
+    }
+
+    /// Reads a file for the question about columns. A text that is a table comes back as rows, without `plainText`.
+    private static func table(in file: FormFile) async throws -> TableFile {
+        try await BackgroundThread.run {
+            let read = try TableFile(file.content, name: file.name)
+            return TextTable(read).map { TableFile(read, rows: $0.rows) } ?? read
+        }
     }
 
     /// Reads what was pasted, and then the file by the school's names of columns.

@@ -74,7 +74,8 @@ extension QuestionPreviewPage {
         }
         columns = Routes.address("/journal/quizzes/{quiz}/list/columns", quiz.id)
         let isTable = [".csv", ".xlsx", ".xls", ".ods"].contains { upload?.fileName.lowercased().hasSuffix($0) == true }
-        otherColumns = isTable ? upload.map { quiz.columnsAddress($0.id) } : nil
+        let isPastedTable = upload.map { $0.fileName.isEmpty && !$0.content.isEmpty } ?? false
+        otherColumns = isTable || isPastedTable ? upload.map { quiz.columnsAddress($0.id) } : nil
         report = imported.map { QuestionListReport($0.list, visit) }
         questions = read.questions.enumerated().map { place, question in
             Question(

@@ -71,7 +71,7 @@ struct QuestionTable {
         }
         let first: Table
         do { first = try table([]) } catch {
-            if file.plainText == nil || error.isTooLarge { throw error }
+            if file.plainText == nil || error.isTooLarge || TextTable(file) != nil { throw error }
             return nil
         }
         let series = first.header.compactMap { Series($0) }
@@ -84,7 +84,7 @@ struct QuestionTable {
         let lines = reader.table.rows.map { QuestionLine(number: $0.line, text: $0["question"]) }
         if reader.table.places.count == 1 {
             // «Задание» may be a line of a text, and one column may hold a text line by line.
-            if let text = file.plainText {
+            if let text = file.plainText, TextTable(file) == nil {
                 let isColumn = reader.table.damage.isEmpty && reader.table.account.isEmpty && !text.contains("{")
                 guard isColumn, lines.allSatisfy({ if case .text = WrittenLine($0.text) { true } else { false } }) else { return nil }
             } else if lines.contains(where: { WrittenLine($0.text).givesAnswer }) {
