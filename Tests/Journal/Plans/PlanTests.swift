@@ -242,6 +242,24 @@ import Web
         }
     }
 
+    @Test("a workbook of topics without a head is asked about, and keeps its first row")
+    func headless() async throws {
+        let school = School()
+        try await school.story { client in
+            let desk = try await biology(school, client)
+            let book = SampleBook("Техника безопасности\nКлетка\nТкани").xlsx
+            let sent = try await desk.browser.post(desk.address("/new"), [:], file: "file", named: "план.xlsx", book)
+            let question = try #require(sent.location)
+            let plan = String(try #require(question.firstMatch(of: /new\/([0-9a-f-]{36})\/columns/)).1)
+            #expect(try await desk.browser.get(question).body.contains("Техника безопасности"))
+            #expect(try await desk.browser.post(question, ["column-0": "homework"]).status == .unprocessableContent)
+            #expect(try await desk.browser.post(question, ["column-0": "topic"]).status == .seeOther)
+            #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther)
+            let topics = try await school.database.rows("select topic from plan_line order by number", as: String.self)
+            #expect(topics == ["Техника безопасности", "Клетка", "Ткани"])
+        }
+    }
+
     @Test("a plan that an earlier version left in its preview is its author's, and can be taken")
     func earlierPreview() async throws {
         let school = School()

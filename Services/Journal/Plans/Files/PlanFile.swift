@@ -25,6 +25,13 @@ struct PlanFile: Sendable {
     static func read(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen) async throws -> PlanFile {
         try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade, chosen: chosen) }
     }
+
+    /// Returns the only filled sheet of a file if it has one column, which may be topics without a head.
+    static func onlyColumn(of file: TableFile) throws(FileRefused) -> Sheet? {
+        let sheets = try file.grids().filter { !$0.rows.isEmpty }
+        let isNarrow = sheets.count == 1 && sheets[0].rows.allSatisfy { $0.cells.dropFirst().allSatisfy(\.isEmpty) }
+        return isNarrow ? sheets[0] : nil
+    }
 }
 
 extension PlanFile {
@@ -41,6 +48,14 @@ extension PlanFile {
             try read(file.grids(), grade: grade)
         }
         guard !lines.isEmpty else { throw FileRefused(Sentence("There is no topic below the head of the table.")) }
+    }
+
+    /// Reads a file of one column, of which its author has said that it holds topics.
+    init(topics file: TableFile) throws(FileRefused) {
+        account = file.accountOfGrids
+        guard let sheet = try Self.onlyColumn(of: file) else { throw Self.noHead }
+        try read(topics: sheet)
+        guard !lines.isEmpty else { throw Self.noHead }
     }
 
     /// Parses text as a table, with the separator that gives the header the most known columns.
@@ -65,8 +80,12 @@ extension PlanFile {
         guard isPasted, let bare, bare.rows.allSatisfy({ $0.cells.count == 1 }), !bare.rows.allSatisfy({ $0[0].contains(";") }) else {
             throw Self.noHead
         }
+        try read(topics: bare)
+    }
+
+    private mutating func read(topics sheet: Sheet) throws(FileRefused) {
         account.guess(Sentence("There is no head: each line is taken as the topic of one lesson."))
-        try read(bare, name: "", columns: .bare)
+        try read(sheet, name: "", columns: .bare)
     }
 
     /// Reads the plan from a workbook: all sheets named after terms, else the grade's sheet, else the first plan.
