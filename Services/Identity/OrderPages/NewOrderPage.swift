@@ -53,7 +53,7 @@ struct NewOrderPage: Page {
         joined = inputs.line.paper.asked(in: form)
         explanation = Self.explanation(kind, visit)
         let isAll = form.reader == nil && visit.isAsked(WaitingLinesPage.all)
-        let pupils = try tx.records(
+        let rows = try tx.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter
             from pupil u join person p on p.id = u.person_id left join class k on k.id = u.class_id
@@ -61,10 +61,13 @@ struct NewOrderPage: Page {
             order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
-            let id: UUID = try row["id"]
-            return try Pupil(
-                id: id, name: row.name().full, className: from == nil ? row.optionalClassName()?.text : nil,
-                isTicked: isAll || named.contains(id))
+            try (id: row["id", as: UUID.self], name: row.name(), className: row.optionalClassName())
+        }
+        let labels = try ClassmateLabels(of: rows.map { $0.id }, in: tx)
+        let pupils = rows.map { row in
+            Pupil(
+                id: row.id, name: labels.fullName(of: row.id, row.name),
+                className: from == nil ? row.className?.text : nil, isTicked: isAll || named.contains(row.id))
         }
         self.pupils = pupils
         let isChoosing = kind != .enrolment && pupils.isEmpty

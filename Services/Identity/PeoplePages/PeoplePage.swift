@@ -37,8 +37,8 @@ struct PeoplePage: Page {
     let merged: String?
 
     init(
-        _ visit: Visit, text: String, found: [FindPeople.Found], limit: Int, schools: [School] = [], mayConnect: Bool = false,
-        isCurator: Bool = false
+        _ visit: Visit, text: String, found: [FindPeople.Found], labels: ClassmateLabels, limit: Int,
+        schools: [School] = [], mayConnect: Bool = false, isCurator: Bool = false
     ) {
         self.schools = schools
         merged = isCurator ? "/identity/mergings" : nil
@@ -53,7 +53,7 @@ struct PeoplePage: Page {
                 : visit.trn(found.count, "%d person", "%d people")
         people = found.map { person in
             Person(
-                id: person.id, name: person.name.full,
+                id: person.id, name: labels.fullName(of: person.id, person.name),
                 what: visit.what(person.kind, className: person.className, roles: person.roles),
                 detail: person.children.isEmpty ? nil : visit.tr("Children: %@", person.children.joined(separator: "; ")),
                 login: person.login)

@@ -39,9 +39,11 @@ struct PeopleRoutes: Sendable {
                     where id = any(\(schools)) and not ended order by name, id
                     """, as: UUID.self, String.self, Bool.self
                 ).map { PeoplePage.School(id: $0, name: $1, mayEnterStaff: administered.contains($0), isNew: $2) }
+                let found = try search.run(in: transaction)
+                let labels = try ClassmateLabels(of: found.filter { $0.kind == .pupil }.map(\.id), in: transaction)
                 return PeoplePage(
-                    visit, text: text, found: try search.run(in: transaction), limit: search.limit, schools: kept, mayConnect: mayConnect,
-                    isCurator: isCurator)
+                    visit, text: text, found: found, labels: labels, limit: search.limit, schools: kept,
+                    mayConnect: mayConnect, isCurator: isCurator)
             }
         }
         book.page("/identity/people/{person}", .managePeople, about: Self.person) { visit in

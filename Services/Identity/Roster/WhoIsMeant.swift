@@ -186,7 +186,12 @@ struct WhoIsMeant: Sendable {
                         found.isEmpty
                             ? line.refused(
                                 "there is no pupil %@: check the name, or bring the child first, in a list with birth dates", name.listed)
-                            : line.refused("several pupils are called %@: write the class or the number", name.listed))
+                            : className == nil
+                                ? line.refused(
+                                    "several pupils are called %@: write the class or the number", name.listed)
+                                : line.refused(
+                                    "several classmates are called %@: write the patronymic, or else the number",
+                                    name.listed))
                     continue
                 }
                 line.content.pupilNumber = number
