@@ -68,9 +68,10 @@ enum FindBuyer {
         [child.listedName, child.className?.text].compactMap(\.self).joined(separator: ", ")
     }
 
-    /// Finds the pupil whom the cashier chose from a list, by id.
+    /// Finds the pupil whom the cashier chose from a list, by id, labelled as in that list.
     static func person(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> Found {
         guard let child = try Directory.child(id, in: transaction), child.schoolID == school, !child.hasLeft else { return .nobody }
-        return .one(child)
+        let classmates = try child.classID.map { try Directory.pupils(of: $0, in: transaction) } ?? []
+        return .one(classmates.first { $0.id == id } ?? child)
     }
 }
