@@ -8,7 +8,10 @@ import Tables
 /// Finds the people whom an imported list of cards names: by roster number, or by name and class.
 struct CardHolders: Sendable {
     enum Found: Equatable {
-        case one(UUID), several, nobody
+        case one(UUID)
+        /// Several people fit; the sentence says what would tell them apart.
+        case several(Sentence)
+        case nobody
     }
 
     private struct Person: Sendable {
@@ -45,8 +48,19 @@ struct CardHolders: Sendable {
                 (className == nil || person.className == className)
                     && (patronymic == nil || person.name.patronymic.map { $0.folded == patronymic } ?? true)
             }
-            return alike.count > 1 ? .several : alike.first.map { Found.one($0.id) } ?? .nobody
+            guard alike.count > 1 else { return alike.first.map { Found.one($0.id) } ?? .nobody }
+            return .several(Self.advice(about: alike, hasPatronymic: patronymic != nil))
         }
+    }
+
+    private static func advice(about alike: [Person], hasPatronymic: Bool) -> Sentence {
+        if Set(alike.map(\.className)).count > 1 {
+            return Sentence("Several people are called so: write the class, or the number of the lists.")
+        }
+        if !hasPatronymic, Set(alike.compactMap { $0.name.patronymic?.folded }).count > 1 {
+            return Sentence("Several people have this surname and name: add the patronymic, or write the number.")
+        }
+        return Sentence("Neither class nor patronymic tells these namesakes apart: write the number of the lists.")
     }
 }
 

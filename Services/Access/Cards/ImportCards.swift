@@ -105,8 +105,8 @@ struct ImportCards {
             let person: UUID
             switch holders.find(line.whose) {
             case .one(let id): person = id
-            case .several:
-                report.bad.append(BadLine(line: line.row, why: Sentence("Several people are called so: write the class, or the number of the lists.")))
+            case .several(let why):
+                report.bad.append(BadLine(line: line.row, why: why))
                 continue
             case .nobody:
                 guard case .number(let number) = line.whose else {

@@ -50,9 +50,7 @@ extension ListDoor {
             case .one(let person) where people[one.user, default: person] != person:
                 bad.append(.init(line: one.line, why: Sentence("The number %@ stands in the list for somebody else too.", one.user)))
             case .one(let person): people[one.user] = person
-            case .several:
-                bad.append(
-                    .init(line: one.line, why: Sentence("Several people are called so: write the class, or the number of the lists.")))
+            case .several(let why): bad.append(.init(line: one.line, why: why))
             case .nobody: bad.append(.init(line: one.line, why: Sentence("Nobody at the school is called so.")))
             }
         }

@@ -8,7 +8,7 @@ import Postgres
 struct Reader: Sendable, Equatable {
     let id: UUID
     let name: PersonName?
-    /// His label among the readers that he was read with.
+    /// His label among his classmates, or else among the readers that he was read with.
     let listedName: String?
     let className: ClassName?
     let isPupil: Bool
@@ -37,7 +37,11 @@ struct Reader: Sendable, Equatable {
 
     /// These people, by identifier, wherever they are now.
     static func these(_ ids: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [UUID: Reader] {
-        let children = try Directory.children(ids, in: tx).map { Reader($0, at: school) }
+        let records = try Directory.children(ids, in: tx)
+        let classes = Set(records.filter { $0.schoolID == school && !$0.hasLeft }.compactMap(\.classID))
+        let namesakes = try Directory.pupils(ofClasses: Array(classes), in: tx).values.joined()
+            .filter { $0.distinction != nil }
+        let children = records.map { child in Reader(namesakes.first { $0.id == child.id } ?? child, at: school) }
         let others = Array(Set(ids).subtracting(children.map(\.id)))
         let roles = try Directory.roles(of: Set(others), in: tx)
         let staff = try Directory.people(others, in: tx).values.map { person in

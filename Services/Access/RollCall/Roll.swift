@@ -61,6 +61,14 @@ struct Roll: Sendable {
         self.groups = groups.filter { !$0.people.isEmpty }
     }
 
+    /// Whether the gates knew of nobody to wait for when a roll call began.
+    ///
+    /// Passages that arrive later do not change the answer: one person who comes in says nothing of the others.
+    static func wasEmpty(at call: RollCall, of school: SchoolRecord, in tx: borrowing Transaction) throws -> Bool {
+        let gates = try Whereabouts(at: school, until: call.beganAt, isPast: true, receivedBy: call.beganAt, in: tx)
+        return gates.inside.isEmpty && gates.leftAt.values.allSatisfy { $0 < call.beganAt - RollCall.lead }
+    }
+
     /// The identifier of a class's group.
     static func id(of name: ClassName?) -> String { "class-\(name?.compact ?? "none")" }
 
@@ -98,7 +106,10 @@ private struct Whereabouts {
     let leftAt: [UUID: Date]
 
     /// - Parameter isPast: presence knows only the newest passage of each, so for a past moment his last passage before it decides.
-    init(at school: SchoolRecord, until moment: Date, isPast: Bool, in tx: borrowing Transaction) throws {
+    /// - Parameter receivedBy: for a past moment, leaves out the passages that arrived after this time.
+    init(
+        at school: SchoolRecord, until moment: Date, isPast: Bool, receivedBy: Date? = nil, in tx: borrowing Transaction
+    ) throws {
         // A gate's clock may be a little ahead of ours, and its passage has happened all the same.
         let day = school.zone.day(of: moment)
         let until = isPast ? moment : moment + 3600
@@ -106,6 +117,7 @@ private struct Whereabouts {
             """
             select distinct on (person_id) person_id, direction = 'left', occurred_at from passage
             where school_id = \(school.id) and day between \(day - 1) and \(day) and occurred_at <= \(until)
+                and received_at <= coalesce(\(receivedBy), received_at)
             order by person_id, occurred_at desc, id desc
             """, as: UUID.self, Bool.self, Date.self)
         leftAt = Dictionary(last.filter(\.1).map { ($0.0, $0.2) }, uniquingKeysWith: { first, _ in first })

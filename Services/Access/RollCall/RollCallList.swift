@@ -37,6 +37,8 @@ struct RollCallList: Codable, Sendable {
         let ticks: [Tick]
         /// The URL of the roll call's result.
         let address: String
+        /// True if the gates knew of nobody at the start; a phone then expects everybody until the end.
+        var expectsEverybody: Bool?
     }
 
     /// A roll call that has just been ended.
@@ -92,7 +94,8 @@ extension RollCallList {
         } else {
             let ticks = try last.ticks(at: school.id, in: tx).map { Tick(id: $0.id.text, person: $0.person.text, name: $0.typedName) }
             call = Call(
-                start: last.id.text, starts: last.starts.map(\.text), beganAt: milliseconds(last.beganAt), ticks: ticks, address: address)
+                start: last.id.text, starts: last.starts.map(\.text), beganAt: milliseconds(last.beganAt), ticks: ticks,
+                address: address, expectsEverybody: try Roll.wasEmpty(at: last, of: school, in: tx) ? true : nil)
             ended = nil
         }
     }

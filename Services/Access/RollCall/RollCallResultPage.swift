@@ -27,7 +27,7 @@ struct RollCallResultPage: Page {
     let when: String
     let begunBy: String?
     let summary: String
-    /// The gates had nobody inside, so the list of the missing proves nothing.
+    /// The gates had nobody inside at the start, so the list of the missing proves nothing.
     let isUnknown: Bool
     /// Whether only the viewer's own pupils are named, as the roll call is over; `summary` counts the whole school.
     let isPartial: Bool
@@ -53,6 +53,7 @@ extension RollCallResultPage {
         let ticks: [RollCallTick]
         let staff: [UUID: PersonRecord]
         let mayEnd: Bool
+        let wasEmpty: Bool
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -92,7 +93,9 @@ extension RollCallResultPage {
         begunBy = call.whoBegan(among: read.staff, for: visit)
         let all = read.roll.groups.flatMap(\.people)
         summary = visit.tr("Not ticked: %@. Came out: %@.", all.count(where: isMissing), all.count { ticked[$0.id] != nil } + typed.count)
-        isUnknown = !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
+        isUnknown =
+            read.wasEmpty
+            || !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
         let isRunning = call.isRunning(at: visit.now)
         isFolded = !isRunning && missing.flatMap(\.people).count > Self.maximumUnfolded
         ticks = isRunning ? Routes.address("/access/roll-calls/{call}/ticks", call.id) : nil
@@ -116,6 +119,7 @@ extension RollCallResultPage {
             roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
             sight: try RollSight(of: visit.viewer, at: id, isAlarm: call.isRunning(at: visit.now), in: tx), ticks: ticks,
             staff: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy) + call.begunBy)), in: tx),
-            mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id))
+            mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id),
+            wasEmpty: try Roll.wasEmpty(at: call, of: school, in: tx))
     }
 }

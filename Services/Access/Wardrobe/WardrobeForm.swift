@@ -16,7 +16,8 @@ struct WardrobeForm {
         let typed = try await visit.formReader().read(Self.who)
         let now = visit.now
         let nobody = FieldErrors(Self.who, visit.tr("Nobody here has this card or name."))
-        let several = FieldErrors(Self.who, visit.tr("Several people are called so: write surname and name."))
+        let several = FieldErrors(
+            Self.who, visit.tr("Several people are called so: write the full name, or use the card."))
         let full = FieldErrors(Self.who, visit.tr("All hooks are taken."))
         let (person, touched) = try await database.transaction { tx -> (UUID, Wardrobe.Touched) in
             let wardrobe = Wardrobe(school: school)

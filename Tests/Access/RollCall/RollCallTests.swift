@@ -166,6 +166,24 @@ import Web
         }
     }
 
+    @Test("BY-09: everybody stays expected if the gates knew of nobody at the start", arguments: [false, true])
+    func emptyAtStart(isSomebodyInside: Bool) async throws {
+        try await school.story { [self] client in
+            try await school.openGate()
+            let now = Date()
+            if isSomebodyInside { try await school.pass(0, .entered, at: now - 2) }
+            let keeper = try await school.browser(client, school.gateGuard)
+            let begin = RollCallMarks.Press(start: .v7(), now: now - 1)
+            let before = try #require(try await send(RollCallMarks(starts: [begin]), by: keeper).call)
+            try await school.pass(1, .entered, at: Date() + 1)
+            let after = try #require(try await send(RollCallMarks(), by: keeper).call)
+            let expected: Bool? = isSomebodyInside ? nil : true
+            #expect(before.expectsEverybody == expected && after.expectsEverybody == expected)
+            let warns = try await keeper.get(after.address).body.contains("Сверьтесь со списками классов")
+            #expect(warns == !isSomebodyInside)
+        }
+    }
+
     @Test("BY-09, BY-10: families, pupils and the staff of another school neither read a roll call nor change it") func strangers()
         async throws
     {

@@ -57,7 +57,7 @@ struct CounterForm {
                 do { return .done(try counter.lend(wanted, to: person, id: id, in: tx)) } catch LibraryCounter.Refused.noneFree {
                     throw noneFree
                 } catch LibraryCounter.Refused.lent(let holder) {
-                    let name = try Reader.these([holder], at: school, in: tx)[holder]?.name?.listed
+                    let name = try Reader.these([holder], at: school, in: tx)[holder]?.listedName
                     throw FieldErrors(Self.inputs.book, "\([lent, name].compactMap(\.self).joined(separator: ": ")).")
                 }
             }

@@ -54,7 +54,7 @@ struct ImportLoans {
         let person: UUID
         switch found {
         case .one(let id): person = id
-        case .several: return Sentence("Several people are called so: write the class, or the number of the lists.")
+        case .several(let why): return why
         case .nobody: return Sentence("Nobody at the school is called so.")
         }
         let number = row["number"]

@@ -34,7 +34,9 @@
   function groupsOf(list, call) {
     const out = new Set(call.ticks.map((tick) => tick.person));
     const wasInside = (one) => one.isInside || one.leftAt >= call.beganAt - list.lead;
-    const isSure = call.beganAt - list.now < freshness && list.groups.some((group) => group.id !== "visitors" && group.people.some(wasInside));
+    // One who comes in after a start with nobody inside says nothing of the others.
+    const isSure = !list.call?.expectsEverybody && call.beganAt - list.now < freshness
+      && list.groups.some((group) => group.id !== "visitors" && group.people.some(wasInside));
     const groups = list.groups.map((group) => ({
       ...group,
       people: group.people.map((one) => ({
