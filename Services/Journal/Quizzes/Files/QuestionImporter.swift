@@ -128,7 +128,12 @@ struct QuestionImporter: UploadReceiver {
         var received = ReceivedFile(file, about: String(decoding: about, as: UTF8.self), asksForColumns: asksForColumns)
         received.whenStored = { id, tx in
             let door = ImportedQuestions.door(of: try Quiz.locked(visit, in: tx).id)
-            try tx.execute("delete from brought_list where door = \(door) and id <> \(id)")
+            // An upload at a school that the author has left is that school's, and expires there.
+            try tx.execute(
+                """
+                delete from brought_list
+                where door = \(door) and id <> \(id) and school_id = (select school_id from brought_list where id = \(id))
+                """)
             let known = Set(try QuizQuestion.all(Array(list.pictures.keys), in: tx).map(\.id))
             for (question, pictures) in list.pictures where !known.contains(question) {
                 let files = pictures.enumerated().map {
