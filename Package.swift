@@ -59,15 +59,27 @@ extension Target {
     /// A service is one executable; what it has in common with the others comes from `Shared`.
     ///
     /// `functions` are its SQL functions, each in the folder of the capability it serves; `manuals` the folders with a README.
-    static func service(_ name: String, _ extra: [Dependency] = [], functions: [String] = [], manuals: [String] = []) -> Target {
+    /// `apart` are the folders whose Swift files other targets compile; their SQL functions stay in the service's bundle.
+    static func service(
+        _ name: String, _ extra: [Dependency] = [], functions: [String] = [], manuals: [String] = [],
+        apart: [String] = []
+    ) -> Target {
         .executableTarget(
             name: name,
             dependencies: [
                 "Kernel", "Events", "Postgres", "RabbitMQ", "Messaging", "Directory", "Web", "Service",
                 .hummingbird, .httpTypes, .configuration, .lifecycle, .logging, .metrics, .argumentParser,
             ] + extra,
-            path: "Services/\(name)", exclude: ["README.md"] + manuals.map { "\($0)/README.md" },
+            path: "Services/\(name)", exclude: ["README.md"] + manuals.map { "\($0)/README.md" } + apart,
             resources: [.copy("Views"), .copy("Migrations")] + functions.map { .copy("\($0).sql") }, swiftSettings: .strict)
+    }
+
+    /// One folder of Journal as a module over its core.
+    static func overJournalCore(_ folder: String, _ extra: [Dependency], beside: [String] = []) -> Target {
+        .target(
+            name: "Journal\(folder)",
+            dependencies: ["JournalCore", "Kernel", "Events", "Postgres", "Directory", "Web"] + extra,
+            path: "Services/Journal/\(folder)", exclude: beside, swiftSettings: .strict)
     }
 
     /// The tests of one module, in the folder of its name.
@@ -155,6 +167,38 @@ let sharedModules: [Target] = [
         resources: [.copy("Migrations")]),
 ]
 
+/// The folders of Journal that need neither its portfolio, tests and courses nor supplementary education.
+let journalCoreFolders = [
+    "PageParts", "Groups", "People", "Timetable", "Lessons", "Substitutions", "Plans", "Results", "Gradebook", "Papers",
+    "Archive", "Clubs", "Family", "SchoolToday", "NewYear", "Lists",
+]
+let foldersOverJournalCore = ["Portfolio", "Quizzes", "Courses", "Supplementary"]
+
+/// What the executable `Journal` puts together. These modules have no resources: all are in the executable's bundle.
+let journalModules: [Target] = [
+    .target(
+        name: "JournalCore",
+        dependencies: [
+            "Kernel", "Events", "Postgres", "Directory", "Web",
+            "Files", "Lists", "Messaging", "Paper", "Service", "Spreadsheet", "Tables", .crypto, .httpTypes, .logging,
+        ],
+        path: "Services/Journal",
+        exclude: foldersOverJournalCore + [
+            "MyClass", "GroupPages", "Moves", "Exchange", "Migrations", "Views", "HourlyRound.swift",
+            "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
+            "JournalStates.swift", "WhatIsKept.swift", "README.md", "Lessons/README.md", "Results/README.md",
+            "Results/Keeping/README.md", "Family/Statistics/stamp_marks.sql", "Timetable/stamp_timetable.sql",
+        ],
+        swiftSettings: .strict),
+    .overJournalCore("Portfolio", ["Files"]),
+    .overJournalCore("Quizzes", ["Files", "Lists", "Messaging", "Tables", .httpTypes]),
+    .overJournalCore("Courses", ["Messaging", "Service", .httpTypes, .logging]),
+    .overJournalCore(
+        "Supplementary", ["CArgon2", "Messaging", "Service", .httpTypes, .logging],
+        beside: ["README.md", "Contracts/take_place_in_group.sql", "Organisations/keep_school_words.sql"]),
+]
+let journalParts = journalModules.map { Target.Dependency(stringLiteral: $0.name) }
+
 let executables: [Target] = [
     .service(
         "Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto],
@@ -176,12 +220,12 @@ let executables: [Target] = [
         "Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Gates/Lists/note_list_change"],
         manuals: ["Gates/Lists", "RollCall"]),
     .service(
-        "Journal", ["CArgon2", "Files", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
+        "Journal", journalParts + ["Files", "Lists", "Tables"],
         functions: [
             "Family/Statistics/stamp_marks", "Supplementary/Contracts/take_place_in_group", "Supplementary/Organisations/keep_school_words",
             "Timetable/stamp_timetable",
         ],
-        manuals: ["Lessons", "Results", "Results/Keeping", "Supplementary"]),
+        apart: journalCoreFolders + foldersOverJournalCore),
     .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Digests", "Mailing"]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",
@@ -212,7 +256,8 @@ let sharedTests: [Target] = [
 ]
 let serviceTests: [Target] = services.map { name in
     let extra: [String: [Target.Dependency]] = [
-        "Access": ["Tables"], "Canteen": ["Tables", .argumentParser], "Identity": ["Curl", "Tables"], "Journal": ["Spreadsheet", "Tables"],
+        "Access": ["Tables"], "Canteen": ["Tables", .argumentParser], "Identity": ["Curl", "Tables"],
+        "Journal": journalParts + ["Spreadsheet", "Tables"],
         "Ledger": ["Canteen", "Curl", "Tables", .argumentParser], "Notifier": ["Mail", .crypto],
     ]
     let beside = [
@@ -221,15 +266,16 @@ let serviceTests: [Target] = services.map { name in
     ]
     return .tests(of: name, serviceParts + (extra[name] ?? []), beside: beside[name] ?? [])
 }
+let allServices = services.map { Target.Dependency(stringLiteral: $0) } + journalParts
 let wholeTests: [Target] = [
     .testTarget(
         name: "ArchitectureTests", dependencies: ["Support"], path: "Tests/Architecture", exclude: ["released-flags.txt"],
         swiftSettings: .strict),
     .testTarget(
-        name: "RoundsTests", dependencies: services.map { Target.Dependency(stringLiteral: $0) } + serviceParts + ["Mail", "Support"],
+        name: "RoundsTests", dependencies: allServices + serviceParts + ["Mail", "Support"],
         path: "Tests/Rounds", exclude: ["Seeds"], swiftSettings: .strict),
     .testTarget(
-        name: "JourneysTests", dependencies: services.map { Target.Dependency(stringLiteral: $0) } + serviceParts + ["Lists", "Support", "Tables", .jwt],
+        name: "JourneysTests", dependencies: allServices + serviceParts + ["Lists", "Support", "Tables", .jwt],
         path: "Tests/Journeys", exclude: ["save_lists.py", "validate_openapi.py"], swiftSettings: .strict),
 ]
 let testTargets = sharedTests + serviceTests + wholeTests
@@ -256,7 +302,7 @@ let support = Target.target(
     path: "Tests/Support", exclude: ["pop3_server.py", "push_service.py", "schemathesis_hooks.py", "smtp_server.py"],
     swiftSettings: .strict)
 
-let allTargets = systemLibraries + shims + sharedModules + executables + [support] + testTargets
+let allTargets = systemLibraries + shims + sharedModules + journalModules + executables + [support] + testTargets
 let targets: [Target] =
     if let chosenTests {
         closure(of: testTargets.filter { chosenTests.contains(String($0.name.dropLast("Tests".count))) }, in: allTargets)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Directory
 import Foundation
+import JournalCore
 import Kernel
 import Postgres
 import Service

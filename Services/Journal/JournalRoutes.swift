@@ -2,6 +2,11 @@ import Directory
 import Events
 import Foundation
 import HTTPTypes
+import JournalCore
+import JournalCourses
+import JournalPortfolio
+import JournalQuizzes
+import JournalSupplementary
 import Kernel
 import Lists
 import Messaging

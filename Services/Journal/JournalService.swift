@@ -3,6 +3,9 @@ import Directory
 import Events
 import Files
 import Foundation
+import JournalCore
+import JournalCourses
+import JournalSupplementary
 import Lists
 import Messaging
 import Postgres

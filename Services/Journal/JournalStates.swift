@@ -1,5 +1,8 @@
 import Events
 import Foundation
+import JournalCore
+import JournalCourses
+import JournalSupplementary
 import Kernel
 import Messaging
 import Postgres

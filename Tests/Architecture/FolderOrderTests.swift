@@ -1,7 +1,7 @@
 import Support
 import Testing
 
-/// A service is one module, so the compiler lets any folder use any other. This keeps them in the order of its README.
+/// Within a module the compiler lets any folder use any other. This keeps a service's in the order of its README.
 @Suite("A service's folders point one way") struct FolderOrderTests {
     /// Each service's folders, from the lowest to the highest.
     private static let orders: [String: [String]] = [

@@ -23,7 +23,11 @@ import Testing
         "Lists": ["Kernel", "Postgres", "Messaging", "Directory", "Web", "Service", "Spreadsheet", "Tables"],
         "Contracts": ["Kernel", "Events", "Messaging"],
     ]
-    static let ours = Set(allowed.keys).union(SourceTree.services)
+    /// The folders of Journal that are modules over its core.
+    static let overJournalCore = ["Courses", "Portfolio", "Quizzes", "Supplementary"]
+    static let journalModules = Set(["Journal", "JournalCore"] + overJournalCore.map { "Journal\($0)" })
+    static let serviceModules = journalModules.union(SourceTree.services)
+    static let ours = serviceModules.union(allowed.keys)
 
     /// The one place that may speak to each C library. libcurl has two: speaking to a mail server, it holds the thread that all
     /// requests to web servers share.
@@ -51,11 +55,18 @@ import Testing
     ]
 
     @Test("no service imports another", arguments: SourceTree.services) func servicesAreStrangers(_ service: String) throws {
-        let others = Set(SourceTree.services).subtracting([service])
+        let others = Self.serviceModules.subtracting(service == "Journal" ? Self.journalModules : [service])
         for file in SourceTree.files(in: "Services/\(service)", ending: ".swift") {
             let known = try SourceTree.imports(file).intersection(others)
             #expect(known.isEmpty, "\(file) imports \(known)")
         }
+    }
+
+    @Test("the modules over Journal's core do not import one another", arguments: overJournalCore)
+    func journalModulesAreStrangers(_ folder: String) throws {
+        let files = SourceTree.files(in: "Services/Journal/\(folder)", ending: ".swift")
+        let imported = Set(try files.flatMap(SourceTree.imports))
+        #expect(imported.intersection(Self.journalModules) == ["JournalCore"])
     }
 
     @Test("shared modules import downwards only", arguments: allowed.keys.sorted())

@@ -3,6 +3,8 @@ import Kernel
 import Testing
 
 @testable import Journal
+@testable import JournalCore
+@testable import JournalQuizzes
 
 /// What `deploy/fuzz` finds in the parsers of timetables and questions stays here.
 @Suite("Damaged files of timetables and questions") struct DamagedFileTests {

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Days that are read in few statements", .serialized, .database(JournalService.migrations)) struct DayStatementsTests {
     private let divided = DividedClass()

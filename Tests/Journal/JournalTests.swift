@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../..").standardized
 

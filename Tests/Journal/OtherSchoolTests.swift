@@ -9,6 +9,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Another school", .database(JournalService.migrations)) struct OtherSchoolTests {
     private let school = School()

@@ -15,6 +15,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// Class 7 «Б» on a Friday, its biology lesson the third of the day, and everybody who may knock.
 struct School: Sendable {

@@ -8,6 +8,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 @testable import Ledger
 
 /// From an organisation's confirmation through the broker into Ledger's books, and back to the child's place in the group.

@@ -12,6 +12,7 @@ import Testing
 @testable import Access
 @testable import Identity
 @testable import Journal
+@testable import JournalCore
 @testable import Notifier
 
 /// A school begins in the middle of its year: what its lists bring for earlier days, through the broker and into feed and letters.

@@ -12,6 +12,7 @@ import Testing
 
 @testable import Identity
 @testable import Journal
+@testable import JournalCore
 
 /// A school leaves one installation as OneRoster and comes into an empty one.
 @Suite("Journey of a school's data") struct OneRosterJourneyTests {

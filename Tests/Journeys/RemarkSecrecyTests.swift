@@ -16,6 +16,7 @@ import Testing
 @testable import Canteen
 @testable import Identity
 @testable import Journal
+@testable import JournalCore
 @testable import Ledger
 @testable import Notifier
 @testable import Web

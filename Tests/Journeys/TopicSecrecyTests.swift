@@ -13,6 +13,7 @@ import Testing
 @testable import Canteen
 @testable import Identity
 @testable import Journal
+@testable import JournalCore
 @testable import Ledger
 
 /// BY-10: each topic of a grant governs its own data, and nothing that is closed is offered. The walk reads the route books, so a new page

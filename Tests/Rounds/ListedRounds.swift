@@ -10,6 +10,9 @@ import Support
 @testable import Canteen
 @testable import Identity
 @testable import Journal
+@testable import JournalCore
+@testable import JournalCourses
+@testable import JournalSupplementary
 @testable import Ledger
 @testable import Notifier
 

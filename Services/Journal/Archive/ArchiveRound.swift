@@ -10,17 +10,27 @@ import Web
 ///
 /// A year is surveyed when it closes, after any write to it, and daily once it is archived. The daily survey finds what
 /// no trigger notes, such as a corrected day of a pupil's arrival.
-struct ArchiveRound: RepeatedWork {
-    static let name = "archive"
+package struct ArchiveRound: RepeatedWork {
+    package static let name = "archive"
     let database: Database
     let pages: Pages
-    let logger: Logger
-    var pause: Duration = .seconds(5)
-    var itemRetryDelay: Duration { .seconds(90) }
+    package let logger: Logger
+    package var pause: Duration = .seconds(5)
+    package var itemRetryDelay: Duration { .seconds(90) }
     /// Corrections that follow each other within so many seconds make one edition.
     var quietSeconds: Int = 30
 
-    func round() async throws -> Int { try await round { Date() } }
+    package init(
+        database: Database, pages: Pages, logger: Logger, pause: Duration = .seconds(5), quietSeconds: Int = 30
+    ) {
+        self.database = database
+        self.pages = pages
+        self.logger = logger
+        self.pause = pause
+        self.quietSeconds = quietSeconds
+    }
+
+    package func round() async throws -> Int { try await round { Date() } }
 
     /// - Returns: how many editions were stored.
     @discardableResult

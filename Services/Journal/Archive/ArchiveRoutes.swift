@@ -5,8 +5,8 @@ import Postgres
 import Web
 
 /// The routes of the archive, where school heads store and download the books of closed years.
-enum ArchiveRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
+package enum ArchiveRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         let school = RouteSubject.school(parameter: "school")
         let year = ArchiveInputs.year
         let forms = ArchiveForms(database: database)

@@ -3,7 +3,7 @@ import Foundation
 import Tables
 
 /// A file of a ZIP that grows piece by piece, with its SHA-256.
-struct SummedFile {
+package struct SummedFile {
     /// The file's name in the ZIP.
     let name: String
     private let zip: ZipWriter

@@ -1,11 +1,11 @@
 /// A CSV table that makes a year's journal readable without Zvonok (AR-8, EX-6); in Russian for every user.
-enum YearTable: String, Sendable, CaseIterable {
+package enum YearTable: String, Sendable, CaseIterable {
     case marks, absences, results, corrections
 
-    var fileName: String { "\(rawValue).csv" }
+    package var fileName: String { "\(rawValue).csv" }
 
     /// The table's description in the ZIP's index.
-    var about: String {
+    package var about: String {
         switch self {
         case .marks:
             "Оценки за уроки с весами. У работы с двумя оценками две части; пересдача — следующая попытка. "
@@ -16,7 +16,7 @@ enum YearTable: String, Sendable, CaseIterable {
         }
     }
 
-    var columns: [String] {
+    package var columns: [String] {
         let lesson = ["Класс", "Предмет", "Группа", "Дата", "Урок", "Ученик"]
         let own: [String] =
             switch self {

@@ -8,7 +8,7 @@ import Web
 /// Writes a school year's marks, absences, results and corrections as CSV, one class in memory at a time.
 ///
 /// It reads no remark and no comment, and does not tell illness from another valid reason.
-struct YearTables {
+package struct YearTables {
     /// A class of a pupil, with his first day in it.
     typealias Stay = (name: ClassName, from: Day?)
     private typealias Row = (pupil: UUID, cells: [String])
@@ -29,7 +29,7 @@ struct YearTables {
     ///   - folder: empty, or with its slash.
     ///   - pupils: whose rows are written; nil for everybody, a club's guests from other schools too.
     @discardableResult
-    static func write(
+    package static func write(
         year: Int, of school: UUID, to zip: ZipWriter, folder: String = "", tables: [YearTable] = YearTable.allCases,
         only pupils: Set<UUID>? = nil, in tx: borrowing Transaction
     ) throws -> [SummedFile] {
@@ -83,7 +83,7 @@ struct YearTables {
     /// Returns the range of days whose lessons belong to a school year.
     ///
     /// Every day is in one year; as in the books, the summer belongs to the year before it.
-    static func days(of year: Int, school: UUID, in tx: borrowing Transaction) throws -> ClosedRange<Day> {
+    package static func days(of year: Int, school: UUID, in tx: borrowing Transaction) throws -> ClosedRange<Day> {
         let calendar = try SchoolCalendar.of(school: school, in: tx)
         let first = firstDay(of: year, calendar)
         return first...max(first, firstDay(of: year + 1, calendar) - 1)

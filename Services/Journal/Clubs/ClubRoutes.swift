@@ -4,8 +4,8 @@ import Postgres
 import Web
 
 /// The routes for writing and reading the journals of clubs.
-enum ClubRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum ClubRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let group = RouteSubject.group(parameter: "group")
         book.page("/journal/groups/{group}/journal", .enterLessons, about: group, inputs: ClubJournalPage.openDay.and(Input.saved)) {
             try await ClubJournalPage(for: $0, database)

@@ -4,8 +4,8 @@ import Postgres
 import Web
 
 /// Where a school offers courses and reads who has signed up, and where pupils choose them.
-enum CourseRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum CourseRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let offering = OfferCourses(database: database, outbox: outbox)
         let new = "/journal/schools/{school}/course-offers"
         let school = RouteSubject.school(parameter: "school")

@@ -1,5 +1,6 @@
 import Directory
 import Events
+import JournalCore
 import Kernel
 import Lists
 import Tables

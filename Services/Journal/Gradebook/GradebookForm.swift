@@ -7,10 +7,15 @@ import Postgres
 import Web
 
 /// Saves the form of a lesson. If one cell is invalid, nothing is saved and the form is shown again as typed.
-struct GradebookForm {
-    static let inputs = LessonInputs()
+package struct GradebookForm {
+    package static let inputs = LessonInputs()
     let database: Database
     let outbox: Outbox
+
+    package init(database: Database, outbox: Outbox) {
+        self.database = database
+        self.outbox = outbox
+    }
 
     static let notHeld = Problem(.conflict, "This lesson is not held: it was cancelled or moved")
 
@@ -24,7 +29,7 @@ struct GradebookForm {
         case refused(FieldErrors)
     }
 
-    func save(_ visit: Visit) async throws -> Answer {
+    package func save(_ visit: Visit) async throws -> Answer {
         let (learners, rules) = try await database.read { tx in
             let learners = try Learners(visit, in: tx)
             return (learners, try AssessmentRules.of(school: learners.school, in: tx))

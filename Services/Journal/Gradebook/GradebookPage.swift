@@ -7,7 +7,7 @@ import Web
 
 /// The gradebook of a class and subject: pupils down, the lessons of a term across, one lesson open for writing. Only the open one has
 /// fields: the others are opened by a press on them.
-struct GradebookPage: Page {
+package struct GradebookPage: Page {
     struct Column: Encodable, Sendable, Equatable {
         let day: String
         let month: String
@@ -84,9 +84,9 @@ struct GradebookPage: Page {
         let by: String?
     }
 
-    static let template = "gradebook/show"
-    let title: String
-    let section = "gradebook"
+    package static let template = "gradebook/show"
+    package let title: String
+    package let section = "gradebook"
     let className: String
     let subject: String
     let openDay: String
@@ -124,16 +124,16 @@ struct GradebookPage: Page {
 
 extension GradebookPage {
     /// Which lesson is open: the one of this subject that is nearest to the day.
-    struct Query: Inputs {
+    package struct Query: Inputs {
         let subject = Input.storedName("subject")
         let day = Input.day("day")
         let number = Input.whole("number", in: 0...99)
         let saved = Input.saved
     }
 
-    static let query = Query()
+    package static let query = Query()
 
-    init(
+    package init(
         for visit: Visit, _ database: Database, at given: (day: Day, number: Int)? = nil, typed: Form? = nil,
         errors: FieldErrors = FieldErrors(),
         undecided: Set<String> = []

@@ -3,7 +3,7 @@ import Kernel
 import Web
 
 /// The fields of the form in which a lesson is written down.
-struct LessonInputs: Inputs {
+package struct LessonInputs: Inputs {
     /// The pupils' cells, which the journal of a club has too.
     struct Cells: Inputs {
         /// The field of one cell, whose text ``CellEntry`` parses.

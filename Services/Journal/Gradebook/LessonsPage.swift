@@ -8,7 +8,7 @@ import Web
 ///
 /// It links today's lessons, with what is still to be recorded in each; recent lessons that are incomplete; and every
 /// gradebook that he may write in.
-struct LessonsPage: Page {
+package struct LessonsPage: Page {
     struct Link: Encodable, Sendable, Equatable {
         let title: String
         var detail = ""
@@ -29,9 +29,9 @@ struct LessonsPage: Page {
         let roll: String?
     }
 
-    static let template = "gradebook/index"
-    let title: String
-    let section = "gradebook"
+    package static let template = "gradebook/index"
+    package let title: String
+    package let section = "gradebook"
     let day: String
     let today: [Lesson]
     let hasToday: Bool
@@ -59,20 +59,20 @@ struct LessonsPage: Page {
 }
 
 extension LessonsPage {
-    struct Query: Inputs {
+    package struct Query: Inputs {
         let day = Input.day("day")
         /// The class whose gradebooks are listed, such as `7Б`, or `clubs`.
         let shelf = Input.line("of", maximumLength: 20)
         let saved = Input.saved
     }
 
-    static let query = Query()
+    package static let query = Query()
     /// The maximum number of gradebooks listed at once; with more, the teacher chooses a class first.
     private static let listedAtMost = 20
     /// For how many days the page reminds of an incomplete lesson.
     private static let reminded = 6
 
-    init(for visit: Visit, _ database: Database) async throws {
+    package init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(Self.query.day) ?? visit.today
         let (own, reports, due) = try await database.read { tx in
             try (OwnLessons(visit, from: day - Self.reminded, to: day, in: tx), OwnReports(visit, in: tx), OwnDue.all(visit, in: tx))

@@ -7,7 +7,7 @@ import Web
 
 /// The page of a class's register in its printed layout: all lessons of a period in one subject.
 /// Pupils are rows and days are columns, with the topics beside them. Each day links to its lesson in the gradebook.
-struct RegisterPage: Page {
+package struct RegisterPage: Page {
     struct Column: Encodable, Sendable, Equatable {
         let day: String
         let month: String
@@ -33,9 +33,9 @@ struct RegisterPage: Page {
         let homework: String
     }
 
-    static let template = "register/show"
-    let title: String
-    let section = "gradebook"
+    package static let template = "register/show"
+    package let title: String
+    package let section = "gradebook"
     let className: String
     let subject: String
     let period: String
@@ -54,15 +54,15 @@ struct RegisterPage: Page {
 }
 
 extension RegisterPage {
-    struct Query: Inputs {
+    package struct Query: Inputs {
         let subject = Input.storedName("subject")
         /// The period to show: `2026-2`, or `2026` for the whole year.
         let period = Input.line("period", maximumLength: 20)
     }
 
-    static let query = Query()
+    package static let query = Query()
 
-    init(for visit: Visit, _ database: Database) async throws {
+    package init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
         let learners = read.learners
         let period = read.period

@@ -7,13 +7,13 @@ import Postgres
 import Web
 
 /// «Все были»: a teacher records with one press that nobody missed a lesson.
-struct RollCall {
+package struct RollCall {
     let database: Database
     let outbox: Outbox
 
     private static let notBegun = Problem(.conflict, "This lesson has not begun yet")
 
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let roll = RollCall(database: database, outbox: outbox)
         book.post("/journal/classes/{class}/lessons/{day}/{number}/roll", .enterLessons, about: .schoolClass(parameter: "class")) {
             try await roll.save($0)

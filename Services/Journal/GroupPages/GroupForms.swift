@@ -2,6 +2,8 @@ import Directory
 import Events
 import Foundation
 import HTTPTypes
+import JournalCore
+import JournalSupplementary
 import Kernel
 import Messaging
 import Postgres

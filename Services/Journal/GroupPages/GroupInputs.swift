@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import JournalCore
 import Kernel
 import Web
 

@@ -1,6 +1,8 @@
 import Directory
 import Events
 import Foundation
+import JournalCore
+import JournalSupplementary
 import Kernel
 import Postgres
 import Web

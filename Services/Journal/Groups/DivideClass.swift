@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 
 /// How the pupils are initially distributed among the groups when a class is divided.
-enum FirstDeal: String, Sendable, CaseIterable {
+package enum FirstDeal: String, Sendable, CaseIterable {
     /// In equal parts, by surname.
     case bySurname
     case byGender
@@ -14,7 +14,7 @@ enum FirstDeal: String, Sendable, CaseIterable {
 }
 
 /// Divides a class, or several together, for one subject (LS-3, LS-5).
-struct DivideClass {
+package struct DivideClass {
     let school: UUID
     let classes: [UUID]
     let subject: String
@@ -23,12 +23,21 @@ struct DivideClass {
     let deal: FirstDeal
     let from: Day
 
-    enum Refused: Error, Equatable {
+    package init(school: UUID, classes: [UUID], subject: String, titles: [String], deal: FirstDeal, from: Day) {
+        self.school = school
+        self.classes = classes
+        self.subject = subject
+        self.titles = titles
+        self.deal = deal
+        self.from = from
+    }
+
+    package enum Refused: Error, Equatable {
         /// One of the classes is divided for this subject already.
         case alreadyDivided
     }
 
-    func run(in transaction: borrowing Transaction) throws {
+    package func run(in transaction: borrowing Transaction) throws {
         let known = try StudyGroups.dividing(classes, in: transaction)
         guard !known.contains(where: { $0.subject == subject }) else { throw Refused.alreadyDivided }
         let groups = titles.map { _ in UUID.v7() }

@@ -3,31 +3,40 @@ import Kernel
 import Postgres
 
 /// Reads and changes who learns and teaches in groups. Each change returns whether it changed anything.
-enum GroupPeople {
-    struct Learner: Sendable, Equatable {
-        let groupID: UUID
-        let personID: UUID
+package enum GroupPeople {
+    package struct Learner: Sendable, Equatable {
+        package let groupID: UUID
+        package let personID: UUID
         /// The pupil's first day in the group; nil if he was there from its start.
-        let from: Day?
+        package let from: Day?
         /// The pupil's last day in the group; nil while he is still a member.
-        let until: Day?
+        package let until: Day?
 
-        func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+        package func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
     }
 
-    struct Teacher: Sendable, Equatable {
-        let groupID: UUID
-        let personID: UUID
-        let subject: String
-        let from: Day?
-        let until: Day?
+    package struct Teacher: Sendable, Equatable {
+        package let groupID: UUID
+        package let personID: UUID
+        package let subject: String
+        package let from: Day?
+        package let until: Day?
         /// Whether the timetable appointed him. Then only the timetable can dismiss him.
-        let isByTimetable: Bool
+        package let isByTimetable: Bool
 
-        func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+        package init(groupID: UUID, personID: UUID, subject: String, from: Day?, until: Day?, isByTimetable: Bool) {
+            self.groupID = groupID
+            self.personID = personID
+            self.subject = subject
+            self.from = from
+            self.until = until
+            self.isByTimetable = isByTimetable
+        }
+
+        package func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
     }
 
-    static func learners(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Learner] {
+    package static func learners(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Learner] {
         guard !groups.isEmpty else { return [] }
         return try transaction.records(
             """
@@ -36,7 +45,7 @@ enum GroupPeople {
             """, as: Learner.self)
     }
 
-    static func teachers(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Teacher] {
+    package static func teachers(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Teacher] {
         guard !groups.isEmpty else { return [] }
         return try transaction.records(
             """
@@ -46,7 +55,7 @@ enum GroupPeople {
     }
 
     /// Adds a pupil to a group from a day on.
-    static func join(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
+    package static func join(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
         let isThere = try transaction.first(
             """
             select exists (
@@ -69,7 +78,7 @@ enum GroupPeople {
     }
 
     /// Takes a pupil out of a group from a day on, and deletes memberships that would have begun on that day or later.
-    static func leave(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
+    package static func leave(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
         let unbegun = try transaction.execute(
             "delete from study_group_member where group_id = \(group) and person_id = \(person) and from_on >= \(day)")
         let left = try transaction.execute(
@@ -81,7 +90,7 @@ enum GroupPeople {
     }
 
     /// Appoints a teacher for a subject in a group from a day on.
-    static func appoint(
+    package static func appoint(
         _ person: UUID, _ group: UUID, teaching subject: String, from day: Day?, in transaction: borrowing Transaction
     ) throws -> Bool {
         let appointed = try transaction.execute(
@@ -93,7 +102,7 @@ enum GroupPeople {
     }
 
     /// Ends a teacher's appointment from a day on, unless the timetable appointed him.
-    static func dismiss(
+    package static func dismiss(
         _ person: UUID, _ group: UUID, teaching subject: String, from day: Day, in transaction: borrowing Transaction
     ) throws -> Bool {
         let unbegun = try transaction.execute(
@@ -112,13 +121,13 @@ enum GroupPeople {
 }
 
 extension GroupPeople.Learner: Record {
-    init(row: DatabaseRow) throws {
+    package init(row: DatabaseRow) throws {
         try self.init(groupID: row["group_id"], personID: row["person_id"], from: row["from_on"], until: row["until_on"])
     }
 }
 
 extension GroupPeople.Teacher: Record {
-    init(row: DatabaseRow) throws {
+    package init(row: DatabaseRow) throws {
         try self.init(
             groupID: row["group_id"], personID: row["person_id"], subject: row["subject"], from: row["from_on"], until: row["until_on"],
             isByTimetable: row["by_timetable"])

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 
 /// Builds and publishes `GroupChanged` events, each with everybody who ever learned or taught in the group.
-enum GroupStates {
+package enum GroupStates {
     /// A row of `study_group`.
     private struct StoredGroup: Record {
         let id: UUID
@@ -60,12 +60,12 @@ enum GroupStates {
     }
 
     /// The events of all groups, paged by identifier, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [GroupChanged] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [GroupChanged] {
         try states("where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", in: transaction)
     }
 
     /// Raises the version of changed groups and updates this service's own Directory. `tell` publishes them.
-    static func changed(_ groups: Set<UUID>, in transaction: borrowing Transaction) throws {
+    package static func changed(_ groups: Set<UUID>, in transaction: borrowing Transaction) throws {
         guard !groups.isEmpty else { return }
         let ids = groups.sorted()
         // In one order, so that two changes at once wait for each other instead of for ever.
@@ -83,7 +83,7 @@ enum GroupStates {
     ///
     /// - Returns: how many there were.
     @discardableResult
-    static func tell(of school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    package static func tell(of school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let ids = try transaction.rows(
             """
             update study_group set told_version = version

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 
 /// Puts pupils of a class into the groups that it is divided into for a subject: each into one, or into none.
-struct PlacePupils {
+package struct PlacePupils {
     let schoolClass: UUID
     let subject: String
     /// The new group of each pupil whose group changes; nil takes him out of all.
@@ -13,12 +13,20 @@ struct PlacePupils {
     let teachers: [UUID: UUID?]
     let from: Day
 
-    enum Refused: Error, Equatable {
+    package init(schoolClass: UUID, subject: String, places: [UUID: UUID?], teachers: [UUID: UUID?], from: Day) {
+        self.schoolClass = schoolClass
+        self.subject = subject
+        self.places = places
+        self.teachers = teachers
+        self.from = from
+    }
+
+    package enum Refused: Error, Equatable {
         /// A chosen teacher is not, or is no longer, on the teaching staff of the class's school.
         case noTeacherHere
     }
 
-    func run(in transaction: borrowing Transaction) throws {
+    package func run(in transaction: borrowing Transaction) throws {
         try checkTeachers(in: transaction)
         let groups = try StudyGroups.dividing([schoolClass], in: transaction).filter { $0.subject == subject }.map(\.id)
         let pupils = Set(try Directory.pupils(of: schoolClass, in: transaction).map(\.id))

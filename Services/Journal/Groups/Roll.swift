@@ -7,14 +7,14 @@ import Web
 
 /// Everybody who ever learned in a class or a part of it, with his days there.
 /// Lessons, registers and reports list pupils by it.
-struct Roll: Sendable {
+package struct Roll: Sendable {
     private typealias Stay = GroupPeople.Learner
 
     /// Each pupil's periods of membership, oldest first.
     private let stays: [UUID: [Stay]]
 
     /// The roll of a whole class.
-    init(ofClass id: UUID, in transaction: borrowing Transaction) throws {
+    package init(ofClass id: UUID, in transaction: borrowing Transaction) throws {
         self.init(try Directory.stays(inClasses: [id], in: transaction), members: nil)
     }
 
@@ -74,19 +74,19 @@ struct Roll: Sendable {
     }
 
     /// Returns the pupils who were members on at least one day from `first` to `last`.
-    func pupils(from first: Day, to last: Day) -> Set<UUID> {
+    package func pupils(from first: Day, to last: Day) -> Set<UUID> {
         Set(stays.filter { $0.value.contains { ($0.from ?? last) <= last && first <= ($0.until ?? first) } }.keys)
     }
 
     /// A pupil's last day; nil while he stays, and for somebody who is not on the roll.
-    func lastDay(of pupil: UUID) -> Day? { stays[pupil]?.last?.until }
+    package func lastDay(of pupil: UUID) -> Day? { stays[pupil]?.last?.until }
 
     /// Whether a pupil had left for good before a day, or never was here.
     /// What he did from then on is not shown to those who teach here.
     func hasGone(_ pupil: UUID, by day: Day) -> Bool { lastDay(of: pupil).map { $0 < day } ?? (stays[pupil] == nil) }
 
     /// Returns a note on a pupil's leaving, such as `выбыл 26.12`; nil for a pupil who is still there.
-    func departure(of pupil: ChildRecord, _ visit: Visit) -> String? {
+    package func departure(of pupil: ChildRecord, _ visit: Visit) -> String? {
         guard stays[pupil.id] != nil else { return visit.tr("does not learn here") }
         return lastDay(of: pupil.id).flatMap { words(about: pupil, from: $0 + 1, to: min($0 + 1, visit.today), visit) }
     }

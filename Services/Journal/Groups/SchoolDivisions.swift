@@ -6,22 +6,22 @@ import Postgres
 
 /// Who is in which group of a school on a day, and where something is wrong: a pupil of a divided class is in exactly
 /// one of the groups for a subject (LS-3).
-struct SchoolDivisions: Sendable {
+package struct SchoolDivisions: Sendable {
     /// One subject for which a class is divided.
-    struct Division: Sendable, Equatable {
-        let subject: String
-        let groups: [GroupRecord]
+    package struct Division: Sendable, Equatable {
+        package let subject: String
+        package let groups: [GroupRecord]
         /// The groups of each pupil of the class: none and two are both wrong.
-        let places: [UUID: [UUID]]
+        package let places: [UUID: [UUID]]
     }
 
     /// How many learn in each group.
-    private(set) var sizes: [UUID: Int] = [:]
+    package private(set) var sizes: [UUID: Int] = [:]
     /// The divisions of each class, sorted by subject.
-    private(set) var divisions: [UUID: [Division]] = [:]
+    package private(set) var divisions: [UUID: [Division]] = [:]
 
     /// - Parameter only: one class; nil for all of them.
-    init(_ school: UUID, only: UUID? = nil, on day: Day, in transaction: borrowing Transaction) throws {
+    package init(_ school: UUID, only: UUID? = nil, on day: Day, in transaction: borrowing Transaction) throws {
         let groups = try Directory.groups(ofSchool: school, in: transaction).filter { group in
             only.map { group.classIDs.contains($0) } ?? true
         }
@@ -50,7 +50,7 @@ struct SchoolDivisions: Sendable {
     }
 
     /// By class, how many pupils are in no group or in two for some subject. Classes without such pupils are left out.
-    var troubles: [UUID: Int] {
+    package var troubles: [UUID: Int] {
         divisions.mapValues { divisions in
             Set(divisions.flatMap { $0.places.filter { $0.value.count != 1 }.keys }).count
         }.filter { $0.value > 0 }

@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 
 /// Creates, renames and closes groups.
-enum StudyGroups {
+package enum StudyGroups {
     /// The roles that may be appointed as a group's teacher: subject teacher, and those with rights to all groups.
-    static let teacherRoles: Set<Role> = [.subjectTeacher, .deputyHead, .director]
+    package static let teacherRoles: Set<Role> = [.subjectTeacher, .deputyHead, .director]
 
     /// Locks a school's groups until the transaction ends.
-    static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
+    package static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('study_group'), hashtext(\(school.text)))")
     }
 
@@ -23,7 +23,7 @@ enum StudyGroups {
     }
 
     /// Creates a group. Returns false when one with this identifier exists.
-    static func found(
+    package static func found(
         _ id: UUID, _ kind: GroupKind, _ title: String, _ subject: String, classes: [UUID], school: UUID,
         in transaction: borrowing Transaction
     ) throws -> Bool {
@@ -35,14 +35,14 @@ enum StudyGroups {
         return founded > 0
     }
 
-    static func rename(_ group: UUID, _ title: String, in transaction: borrowing Transaction) throws {
+    package static func rename(_ group: UUID, _ title: String, in transaction: borrowing Transaction) throws {
         let renamed = try transaction.execute(
             "update study_group set title = \(title) where id = \(group) and kind <> 'wholeClass' and title <> \(title)")
         if renamed > 0 { try GroupStates.changed([group], in: transaction) }
     }
 
     /// Ends a group. The last day of its pupils and teachers is the day before; its history stays.
-    static func close(_ group: UUID, on day: Day, in transaction: borrowing Transaction) throws {
+    package static func close(_ group: UUID, on day: Day, in transaction: borrowing Transaction) throws {
         let closed = try transaction.execute(
             "update study_group set ended = true where id = \(group) and kind <> 'wholeClass' and not ended")
         guard closed > 0 else { return }

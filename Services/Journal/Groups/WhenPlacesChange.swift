@@ -7,8 +7,8 @@ import Postgres
 
 /// Updates groups when Identity changes a class or moves a pupil.
 /// It runs in the transaction that applies the event, so that no teacher keeps rights by outdated groups.
-enum WhenPlacesChange {
-    static func react(to placed: DirectoryParts.Placed, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+package enum WhenPlacesChange {
+    package static func react(to placed: DirectoryParts.Placed, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         var changed: Set<UUID> = []
         if !placed.classes.isEmpty {
             changed = try WholeClasses.keep(try Directory.classes(placed.classes, in: transaction), in: transaction)

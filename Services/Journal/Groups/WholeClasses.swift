@@ -4,11 +4,11 @@ import Kernel
 import Postgres
 
 /// The groups that are whole classes.
-enum WholeClasses {
+package enum WholeClasses {
     /// Makes a group of every class that has none, and gives it the class's name.
     ///
     /// - Returns: the groups that were created or changed.
-    static func keep(_ classes: [ClassRecord], in transaction: borrowing Transaction) throws -> Set<UUID> {
+    package static func keep(_ classes: [ClassRecord], in transaction: borrowing Transaction) throws -> Set<UUID> {
         let classes = classes.sorted { $0.id < $1.id }
         let changed = try transaction.rows(
             """

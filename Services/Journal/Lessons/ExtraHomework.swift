@@ -7,7 +7,7 @@ import Postgres
 import Web
 
 /// Homework beside that of the lesson itself: with files, or for some pupils alone.
-struct ExtraHomework: Sendable, Equatable {
+package struct ExtraHomework: Sendable, Equatable {
     let id: UUID
     /// The class whose gradebook holds the lesson; `groupID` is set if only a group had the lesson.
     let classID: UUID
@@ -66,7 +66,7 @@ struct ExtraHomework: Sendable, Equatable {
     /// Returns the events of the tasks that match a condition and have a known due day.
     ///
     /// - Parameter ended: whether the tasks are withdrawn, which makes these their last events.
-    static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
+    package static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
         try transaction.records(
             """
             select id, class_id, group_id, subject, body, told_for, is_for_all,

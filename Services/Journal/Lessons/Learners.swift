@@ -7,7 +7,7 @@ import Postgres
 import Web
 
 /// The pupils whose lessons a gradebook page records: a class, a subgroup, or several classes together.
-struct Learners: Sendable {
+package struct Learners: Sendable {
     let school: UUID
     /// The group's ID; for a whole class, the class's ID.
     let id: UUID
@@ -78,7 +78,9 @@ struct Learners: Sendable {
         visit.tr("On this day the pupil was at another school already. What stands here can only be erased.")
     }
 
-    static func title(_ name: ClassName?, part: String?) -> String { [name?.text, part].compactMap(\.self).joined(separator: ", ") }
+    package static func title(_ name: ClassName?, part: String?) -> String {
+        [name?.text, part].compactMap(\.self).joined(separator: ", ")
+    }
 
     /// Whether the lesson belongs to this class or group and the user may write in it.
     func allow(_ slot: SchoolTimetable.Slot) -> Bool {
@@ -118,7 +120,7 @@ struct Learners: Sendable {
     }
 
     /// Allows a route to the substitute of the lesson that the path names, as long as he works at its school.
-    static let substitute = RouteSubject.resolved { visit, transaction in
+    package static let substitute = RouteSubject.resolved { visit, transaction in
         guard let change = try LessonChange.find(held: try visit.uuid("lesson"), in: transaction), !change.isCancelled,
             change.now.teachers.contains(visit.viewer.personID), let group = try Directory.group(change.group, in: transaction)
         else { return nil }

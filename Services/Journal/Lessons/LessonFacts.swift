@@ -4,12 +4,12 @@ import Kernel
 import Postgres
 
 /// A mark as stored in the database.
-struct GivenMark: Sendable {
+package struct GivenMark: Sendable {
     let id: UUID
     let version: Int64
     let person: UUID
     /// For which of the lesson's works it was given.
-    let place: Int
+    package let place: Int
     /// The number of the attempt; 2 and above are retakes.
     let attempt: Int
     /// The mark as it was typed, with its plus or minus.
@@ -19,6 +19,23 @@ struct GivenMark: Sendable {
     let by: String
     let at: Date
     let ended: Bool
+
+    package init(
+        id: UUID, version: Int64, person: UUID, place: Int, attempt: Int, value: String, comment: String?,
+        previous: String?, by: String, at: Date, ended: Bool
+    ) {
+        self.id = id
+        self.version = version
+        self.person = person
+        self.place = place
+        self.attempt = attempt
+        self.value = value
+        self.comment = comment
+        self.previous = previous
+        self.by = by
+        self.at = at
+        self.ended = ended
+    }
 
     /// Runs `change`, a statement without its `returning` clause, and returns the marks that it wrote.
     /// Corrections and the values that they replace go into the history with their authors (BY-14).
@@ -62,7 +79,7 @@ struct GivenMark: Sendable {
 }
 
 /// A pupil's attendance in a lesson, as stored in the database.
-struct NotedAttendance: Sendable {
+package struct NotedAttendance: Sendable {
     let id: UUID
     let version: Int64
     let person: UUID
@@ -70,6 +87,19 @@ struct NotedAttendance: Sendable {
     let lateMinutes: Int?
     let reason: AbsenceReason?
     let at: Date
+
+    package init(
+        id: UUID, version: Int64, person: UUID, state: AttendanceState, lateMinutes: Int?, reason: AbsenceReason?,
+        at: Date
+    ) {
+        self.id = id
+        self.version = version
+        self.person = person
+        self.state = state
+        self.lateMinutes = lateMinutes
+        self.reason = reason
+        self.at = at
+    }
 
     /// Runs `change`, a statement without its `returning` clause, and returns the rows that it wrote.
     static func rows(_ change: SQL, in transaction: borrowing Transaction) throws -> [NotedAttendance] {
@@ -85,7 +115,7 @@ struct NotedAttendance: Sendable {
 }
 
 /// The facts of a lesson that its events carry. The events of marks and absences are made only here.
-struct LessonFacts: Sendable {
+package struct LessonFacts: Sendable {
     let key: LessonKey
     let id: UUID
     let subject: String
@@ -93,7 +123,15 @@ struct LessonFacts: Sendable {
     /// The lesson's graded works, by position; attendance events do not need them.
     var works: [Int: LessonWork] = [:]
 
-    func changed(_ mark: GivenMark) -> MarkChanged {
+    package init(key: LessonKey, id: UUID, subject: String, topic: String?, works: [Int: LessonWork] = [:]) {
+        self.key = key
+        self.id = id
+        self.subject = subject
+        self.topic = topic
+        self.works = works
+    }
+
+    package func changed(_ mark: GivenMark) -> MarkChanged {
         let given = works[mark.place] ?? LessonWork()
         let work = mark.attempt == 1 ? given.title : [given.title, "пересдача"].compactMap(\.self).joined(separator: ", ")
         return MarkChanged(
@@ -103,7 +141,7 @@ struct LessonFacts: Sendable {
             previousShown: mark.previous.flatMap(CellMarks.signed), by: mark.by, at: mark.at, ended: mark.ended)
     }
 
-    func changed(_ attendance: NotedAttendance) -> AttendanceChanged {
+    package func changed(_ attendance: NotedAttendance) -> AttendanceChanged {
         AttendanceChanged(
             attendanceID: attendance.id, version: attendance.version, personID: attendance.person, classID: key.classID, lessonID: id,
             day: key.day, lessonNumber: key.number, subject: subject, state: attendance.state, lateMinutes: attendance.lateMinutes,

@@ -6,11 +6,11 @@ import Postgres
 
 /// Who writes in a class's gradebook: `.enterLessons`, asked with the subject.
 /// A subject teacher writes what he teaches there, a class teacher everything of his class, heads everything.
-struct MayWrite: Sendable {
+package struct MayWrite: Sendable {
     private let powers: GroupPowers
     private let schoolClass: UUID
 
-    init(_ powers: GroupPowers, _ schoolClass: UUID) {
+    package init(_ powers: GroupPowers, _ schoolClass: UUID) {
         self.powers = powers
         self.schoolClass = schoolClass
     }
@@ -22,7 +22,7 @@ struct MayWrite: Sendable {
     /// Whether the user is a head of the school, who may also open the class's gradebooks of earlier years.
     var isHead: Bool { powers.may(.closePeriods, schoolClass) }
 
-    func allows(subject: String) -> Bool { powers.may(.enterLessons, schoolClass, teaching: subject) }
+    package func allows(subject: String) -> Bool { powers.may(.enterLessons, schoolClass, teaching: subject) }
 
     func allows(_ slot: SchoolTimetable.Slot) -> Bool { allows(subject: slot.subject) }
 }

@@ -7,13 +7,18 @@ import Postgres
 /// A teacher writes a lesson down: topic, homework, its works, and a cell of each work for each pupil.
 ///
 /// The whole lesson is sent each time; only what differs from what is written is changed and told.
-struct RecordLesson {
+package struct RecordLesson {
     /// A work with what pupils were given for it.
-    struct Work: Sendable {
+    package struct Work: Sendable {
         /// Without a title a further work is there no more.
         var work = LessonWork()
         /// The cells by pupil; a pupil who is not named stays as he is.
         var cells: [UUID: CellEntry] = [:]
+
+        package init(work: LessonWork = LessonWork(), cells: [UUID: CellEntry] = [:]) {
+            self.work = work
+            self.cells = cells
+        }
     }
 
     let slot: LessonKey
@@ -30,8 +35,24 @@ struct RecordLesson {
     /// Why marks are corrected, where families have read them as those of a closed period.
     var reason: String?
 
+    package init(
+        slot: LessonKey, school: UUID, subject: String, topic: String?, homework: String?, due: Day? = nil,
+        works: [Int: Work], teacher: UUID?, teacherName: String, reason: String? = nil
+    ) {
+        self.slot = slot
+        self.school = school
+        self.subject = subject
+        self.topic = topic
+        self.homework = homework
+        self.due = due
+        self.works = works
+        self.teacher = teacher
+        self.teacherName = teacherName
+        self.reason = reason
+    }
+
     /// How much was changed.
-    struct Outcome: Sendable, Equatable {
+    package struct Outcome: Sendable, Equatable {
         var lessonChanged = false
         var marks = 0
         var attendances = 0
@@ -40,7 +61,7 @@ struct RecordLesson {
     private var first: Work { works[LessonWork.first] ?? Work() }
 
     @discardableResult
-    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Outcome {
+    package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Outcome {
         var outcome = Outcome()
         let id = slot.lessonID
         let before = try WrittenLesson.find(id, in: transaction)

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 /// Words of a teacher about a pupil: a remark for the parents alone (JR-15), or a comment for both (JR-16).
-struct Remark: Sendable, Equatable {
+package struct Remark: Sendable, Equatable {
     let id: UUID
     let personID: UUID
     let day: Day

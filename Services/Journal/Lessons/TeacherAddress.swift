@@ -4,11 +4,13 @@ import Web
 
 /// The addresses of a teacher's pages that exist both for a class and for a group of it.
 /// A nil group means the whole class.
-enum TeacherAddress {
+package enum TeacherAddress {
     typealias Query = KeyValuePairs<String, (any AddressValue)?>
 
     /// The gradebook of a subject, opened on a lesson; without a day, on the lesson nearest to today.
-    static func gradebook(_ schoolClass: UUID, _ subject: String, _ day: Day?, _ number: Int?, group: UUID? = nil, isSaved: Bool = false)
+    package static func gradebook(
+        _ schoolClass: UUID, _ subject: String, _ day: Day?, _ number: Int?, group: UUID? = nil, isSaved: Bool = false
+    )
         -> String
     {
         let query: Query = ["subject": subject, "day": day, "number": number, "saved": isSaved ? 1 : nil]

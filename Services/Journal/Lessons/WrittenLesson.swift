@@ -3,26 +3,26 @@ import Kernel
 import Postgres
 
 /// What is written about a lesson as a whole.
-struct WrittenLesson: Sendable, Equatable {
+package struct WrittenLesson: Sendable, Equatable {
     let id: UUID
     /// In whose journal it stands: a class, or a club.
     let classID: UUID
-    let day: Day
-    let number: Int
-    let subject: String
-    let topic: String?
-    let homework: String?
+    package let day: Day
+    package let number: Int
+    package let subject: String
+    package let topic: String?
+    package let homework: String?
     /// What was marked in it, by place; the first is always there.
-    let works: [Int: LessonWork]
+    package let works: [Int: LessonWork]
     /// The day for which the homework is; nil for the next lesson.
-    let due: Day?
+    package let due: Day?
     /// Who learned, where it was not the whole class.
-    let groupID: UUID?
+    package let groupID: UUID?
     /// How long the homework is expected to take.
     var minutes: Int?
 
     /// What its marks are for, where all of them are for one work.
-    var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
+    package var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
 
     private static let columns: SQL = """
         select id, class_id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id,
@@ -61,7 +61,7 @@ struct WrittenLesson: Sendable, Equatable {
         """
     }
 
-    static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> WrittenLesson? {
+    package static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> WrittenLesson? {
         try found("\(columns) where id = \(id)", in: transaction).first
     }
 

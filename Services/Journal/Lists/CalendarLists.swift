@@ -6,10 +6,12 @@ import Tables
 /// When lessons begin and end: `number,starts,ends`, and `shift` and `weekday` for bells that are not those of every day.
 ///
 /// The list is the whole truth about the shifts and weekdays that it names.
-struct ImportBells {
+package struct ImportBells {
     let table: NamedRows
 
-    func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
+    package init(table: NamedRows) { self.table = table }
+
+    package func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
         var report = ImportReport(table, columns: ["number", "starts", "ends"])
         var plans: [SchoolBells.Plan: [Int: SchoolBells.Bell]] = [:]
         for row in table.rows {
@@ -60,12 +62,17 @@ struct ImportBells {
 }
 
 /// The parts of the school year: `name,starts,ends`, and `grades` (`10-11`) for those that only some have. The list is the whole truth.
-struct ImportTerms {
+package struct ImportTerms {
     let table: NamedRows
     /// Terms that ended before this day stay; nil where the list speaks of all years.
     var since: Day?
 
-    func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
+    package init(table: NamedRows, since: Day? = nil) {
+        self.table = table
+        self.since = since
+    }
+
+    package func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
         var report = ImportReport(table, columns: ["name", "starts", "ends"])
         var taken: [(id: UUID, name: String, days: ClosedRange<Day>, grades: [Int])] = []
         for row in table.rows {
@@ -113,12 +120,17 @@ struct ImportTerms {
 }
 
 /// Days unlike their weekday: `date,works_as,name`, where `works_as` is `mon` … `sun` or `holiday`.
-struct ImportCalendar {
+package struct ImportCalendar {
     let table: NamedRows
     /// Days before this one stay as they are; nil where the list speaks of all years.
     var since: Day?
 
-    func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
+    package init(table: NamedRows, since: Day? = nil) {
+        self.table = table
+        self.since = since
+    }
+
+    package func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
         var report = ImportReport(table, columns: ["date", "works_as", "name"])
         var days: [Day] = []
         var earlier: [Day: Table.Row] = [:]

@@ -11,8 +11,10 @@ import Tables
 /// The columns are `class,date,number,subject,topic,homework,due`, and `group` where a class is divided. An empty cell
 /// leaves the stored value. A past lesson is accepted as listed, whatever today's timetable has; a lesson of today or
 /// later must be in the timetable.
-struct ImportLessons {
+package struct ImportLessons {
     let table: NamedRows
+
+    package init(table: NamedRows) { self.table = table }
 
     /// The maximum length of a topic or homework, in characters, as on the gradebook's page.
     private static let longest = 500
@@ -30,7 +32,7 @@ struct ImportLessons {
         let day: Day
     }
 
-    func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
+    package func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
         var report = ImportReport(table, columns: ["class", "date"])
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
         let names = try TeacherNames(of: timetable, in: transaction)

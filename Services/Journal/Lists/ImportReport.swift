@@ -5,11 +5,11 @@ import Postgres
 import Tables
 
 /// What became of a list.
-struct ImportReport: Sendable, Equatable {
-    struct BadLine: Sendable, Equatable, Comparable {
-        let line: Int
+package struct ImportReport: Sendable, Equatable {
+    package struct BadLine: Sendable, Equatable, Comparable {
+        package let line: Int
         let why: Sentence
-        var reason: String { "\(why)" }
+        package var reason: String { "\(why)" }
 
         init(line: Int, why: Sentence) {
             self.line = line
@@ -18,20 +18,20 @@ struct ImportReport: Sendable, Equatable {
 
         init(line: Int, reason: String) { self.init(line: line, why: Sentence(reason)) }
 
-        static func < (left: BadLine, right: BadLine) -> Bool { left.line < right.line }
+        package static func < (left: BadLine, right: BadLine) -> Bool { left.line < right.line }
     }
 
     /// Lines that hold now, whether they changed anything or not.
     var taken = 0
     /// Lines about people who are not known yet.
     var waiting = 0
-    var bad: [BadLine] = []
+    package var bad: [BadLine] = []
     /// What the operator should know besides.
     var notes: [String] = []
     /// The cells that are stored nowhere although their lines are not refused, and what was guessed.
-    var account = CellAccount()
+    package var account = CellAccount()
     /// By line, the sheet and the row, where a list has several sheets.
-    private(set) var sheetRows: [Int: Sentence] = [:]
+    package private(set) var sheetRows: [Int: Sentence] = [:]
 
     init() {}
 
@@ -49,7 +49,7 @@ struct ImportReport: Sendable, Equatable {
 
     mutating func refuse(_ line: Int, _ why: Sentence) { bad.append(BadLine(line: line, why: why)) }
 
-    var text: String {
+    package var text: String {
         var parts = ["\(taken) lines taken"]
         if waiting > 0 { parts.append("\(waiting) wait for their pupils") }
         if !bad.isEmpty { parts.append("\(bad.count) not taken") }
@@ -58,13 +58,13 @@ struct ImportReport: Sendable, Equatable {
 }
 
 /// The school that a list is about.
-enum ListedSchool {
+package enum ListedSchool {
     struct Unknown: Error, CustomStringConvertible {
         let description: String
     }
 
     /// - Parameter name: the school's name or identifier; nil, or any other word, when there is only one school.
-    static func find(_ name: String?, in transaction: borrowing Transaction) throws -> SchoolRecord {
+    package static func find(_ name: String?, in transaction: borrowing Transaction) throws -> SchoolRecord {
         let all = try Directory.schools(in: transaction)
         if let name, let found = all.first(where: { $0.name == name || $0.id.text == name.lowercased() }) { return found }
         if all.count == 1, let only = all.first { return only }

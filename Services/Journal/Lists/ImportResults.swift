@@ -7,8 +7,10 @@ import Service
 import Tables
 
 /// Imports pupils' final marks of earlier periods and years: `pupil_number,year,grade,part,subject,value,date`.
-struct ImportResults {
+package struct ImportResults {
     let table: NamedRows
+
+    package init(table: NamedRows) { self.table = table }
 
     /// The key of a batch of lines that are written together.
     private struct Group: Hashable {
@@ -19,7 +21,7 @@ struct ImportResults {
         let day: Day
     }
 
-    func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
+    package func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
         var report = ImportReport(table, columns: ["pupil_number", "year", "grade", "part", "subject", "value"])
         let pupils = Dictionary(
             try Directory.pupils(ofSchool: school, in: transaction).compactMap { child in child.rosterNumber.map { ($0, child.id) } },

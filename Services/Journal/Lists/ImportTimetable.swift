@@ -27,11 +27,11 @@ struct ListedLesson: Sendable, Equatable {
 /// The timetable of a week: `class,day,number,subject,teacher,room`, and `group` and `weeks` where a class is divided or its weeks differ.
 ///
 /// A class that the list names has from then on what the list says and nothing else, unless one of its lines was bad.
-struct ImportTimetable {
+package struct ImportTimetable {
     let lines: [ListedLesson]
     let start: ImportReport
 
-    init(table: NamedRows) {
+    package init(table: NamedRows) {
         var report = ImportReport(table, columns: ["class", "day", "number", "subject"])
         let named = NamedWeeks.column(table.rows.map { $0["weeks"] })
         let cycle = NamedWeeks.cycle(of: named.values)
@@ -69,7 +69,7 @@ struct ImportTimetable {
     /// - Parameters:
     ///   - archive: placements of an XHSTT solution; day 1 is Monday.
     ///   - map: `kind,reference,name`: the archive's names of classes, teachers, courses and rooms, and ours.
-    init(archive: XHSTTTimetable, map table: NamedRows) {
+    package init(archive: XHSTTTimetable, map table: NamedRows) {
         var report = ImportReport(table, columns: ["kind", "reference", "name"])
         var names: [String: [String: String]] = [:]
         for row in table.rows {
@@ -112,7 +112,7 @@ struct ImportTimetable {
 
     /// - Parameter from: the first day on which it holds; nil for today, and for a class that had no lessons yet for the first day of the
     ///   school year. What was before stays as it was.
-    func run(school: UUID, from: Day? = nil, at now: Date = Date(), in transaction: borrowing Transaction) throws -> ImportReport {
+    package func run(school: UUID, from: Day? = nil, at now: Date = Date(), in transaction: borrowing Transaction) throws -> ImportReport {
         var report = start
         let classes = Dictionary(
             try Directory.classes(ofSchool: school, in: transaction).map { ($0.name, $0.id) }, uniquingKeysWith: { $1 })

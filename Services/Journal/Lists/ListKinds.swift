@@ -1,7 +1,7 @@
 import Tables
 
 /// The columns of Journal's import tables, each with its key and the headings that schools use for it.
-enum ListKind {
+package enum ListKind {
     private typealias Column = TableKind.Column
 
     private static let schoolClass = Column("class", "класс", value: .className)
@@ -13,7 +13,7 @@ enum ListKind {
     private static let starts = "starts"
     private static let ends = "ends"
 
-    static let bells = TableKind(
+    package static let bells = TableKind(
         "bells",
         [
             // Its numbers count the lessons, and not the rows.
@@ -24,7 +24,7 @@ enum ListKind {
             Column("shift", "смена", value: .number, isBlockwise: true),
             Column("weekday", "день недели", "день", value: .weekday, isBlockwise: true),
         ])
-    static let terms = TableKind(
+    package static let terms = TableKind(
         "terms",
         [
             Column("name", "название", "период", "четверть", "учебный период", value: .line, isRequired: true),
@@ -32,14 +32,14 @@ enum ListKind {
             Column(ends, "конец", "окончание", "окончание четверти", "дата окончания", "последний день", value: .day, isRequired: true),
             Column("grades", "классы", "параллели", value: .line),
         ])
-    static let calendar = TableKind(
+    package static let calendar = TableKind(
         "calendar",
         [
             Column("date", "дата", "день", value: .day, isRequired: true),
             Column("works_as", "учимся как", "как учимся", "день недели", value: .weekday, isRequired: true),
             Column("name", "название", "причина", value: .line),
         ])
-    static let timetable = TableKind(
+    package static let timetable = TableKind(
         "timetable",
         [
             Column("class", "класс", value: .className, isBlockwise: true),
@@ -47,13 +47,13 @@ enum ListKind {
             number, subject, Column("teacher", "учитель", "номер учителя", value: .line), Column("room", "кабинет", "каб.", value: .number),
             group, Column("weeks", "недели", value: .line),
         ])
-    static let lessons = TableKind(
+    package static let lessons = TableKind(
         "lessons",
         [
             schoolClass, day, number, subject, group, Column("topic", "тема", "тема урока"), Column("homework", "домашнее задание", "д/з"),
             Column("due", "на когда", value: .day),
         ])
-    static let marks = TableKind(
+    package static let marks = TableKind(
         "marks",
         [
             pupil, day, number, subject, Column("value", "оценка", "отметка", value: .line), Column("weight", "вес", value: .decimal),
@@ -77,18 +77,18 @@ enum ListKind {
                 (word: "final", written: ["итог", "итоговая"]),
             ])
     }()
-    static let absences = TableKind("absences", [pupil, day, number, subject, Column("state", "отметка", "пропуск", value: .line)])
-    static let remarks = TableKind(
+    package static let absences = TableKind("absences", [pupil, day, number, subject, Column("state", "отметка", "пропуск", value: .line)])
+    package static let remarks = TableKind(
         "remarks",
         [
             pupil, day, Column("text", "текст", "замечание"), Column("for", "кому", value: readers), subject,
             Column("teacher", "учитель", value: .line),
         ])
-    static let results = TableKind(
+    package static let results = TableKind(
         "results",
         [
             pupil, Column("year", "год", "учебный год", value: .number), Column("grade", "параллель", value: .number),
             Column("part", "период", "четверть", value: parts), subject, Column("value", "оценка", "отметка", value: .line), day,
         ])
-    static let archiveNames = TableKind("names of an archive", keys: ["kind", "reference", "name"])
+    package static let archiveNames = TableKind("names of an archive", keys: ["kind", "reference", "name"])
 }

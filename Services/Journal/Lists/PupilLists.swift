@@ -7,7 +7,7 @@ import Postgres
 import Tables
 
 /// Lists about pupils: marks, absences, or words of their teachers.
-enum PupilList: String, Sendable {
+package enum PupilList: String, Sendable {
     /// `pupil_number,date,number,subject,value,weight,work,comment`
     case marks
     /// `pupil_number,date,number,state`; without a number the whole day is meant.
@@ -27,10 +27,16 @@ enum PupilList: String, Sendable {
 }
 
 /// Whom a line is about.
-struct ListedPupil: Sendable {
+package struct ListedPupil: Sendable {
     let id: UUID
     let school: UUID
     let schoolClass: UUID
+
+    package init(id: UUID, school: UUID, schoolClass: UUID) {
+        self.id = id
+        self.school = school
+        self.schoolClass = schoolClass
+    }
 }
 
 /// One line about a known pupil.
@@ -81,11 +87,16 @@ struct PupilLine: Sendable {
 }
 
 /// Takes marks, absences or remarks from a list; a line about somebody unknown waits for him.
-struct ImportPupilList {
+package struct ImportPupilList {
     let list: PupilList
     let table: NamedRows
 
-    func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
+    package init(list: PupilList, table: NamedRows) {
+        self.list = list
+        self.table = table
+    }
+
+    package func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
         var report = ImportReport(table, columns: list.columns)
         let pupils = Dictionary(
             try Directory.pupils(ofSchool: school, in: transaction).compactMap { child in
@@ -130,12 +141,12 @@ struct ImportPupilList {
 }
 
 /// Lines that waited for their pupils.
-enum WaitingLines {
+package enum WaitingLines {
     /// Takes what can be taken now; the rest goes on waiting, for the timetable that it needs may still come.
     ///
     /// - Parameter pupil: the one who has just arrived, whom Directory need not know yet; nil for all who are known by now.
     /// - Returns: how many lines were taken.
-    static func apply(
+    package static func apply(
         school: UUID, arrived: (number: String, pupil: ListedPupil)? = nil, at now: Date,
         in transaction: borrowing Transaction, outbox: Outbox
     ) throws -> Int {

@@ -8,7 +8,7 @@ import Web
 
 /// The import endpoints at which the deputy head uploads terms, bells and exceptional days.
 extension ListDoor {
-    static let ofYear = [terms, bells, unusualDays]
+    package static let ofYear = [terms, bells, unusualDays]
 
     static let terms = year(
         "term-lists",

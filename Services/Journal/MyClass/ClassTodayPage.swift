@@ -2,6 +2,8 @@ import Directory
 import Events
 import Files
 import Foundation
+import JournalCore
+import JournalPortfolio
 import Kernel
 import Postgres
 import Web

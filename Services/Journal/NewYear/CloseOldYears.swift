@@ -8,13 +8,19 @@ import Service
 /// The scheduled job that closes the school years still open on 1 November (YR-3).
 ///
 /// These are years that no change of year has closed, and older ones whose terms were imported later.
-struct CloseOldYears: RepeatedWork {
-    static let name = "old years"
+package struct CloseOldYears: RepeatedWork {
+    package static let name = "old years"
     let database: Database
-    let logger: Logger
-    var pause = Duration.seconds(3600)
+    package let logger: Logger
+    package var pause = Duration.seconds(3600)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, logger: Logger, pause: Duration = Duration.seconds(3600)) {
+        self.database = database
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: how many years were closed.
     @discardableResult

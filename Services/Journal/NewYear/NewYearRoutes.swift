@@ -7,7 +7,7 @@ import Postgres
 import Web
 
 /// The routes of step 8 of the change of year: the proposals' pages, and the idempotent forms that accept them.
-struct NewYearRoutes: Sendable {
+package struct NewYearRoutes: Sendable {
     /// The form fields that override a class's proposal; a field that is not sent keeps the proposed value.
     struct Exceptions: Inputs {
         /// The teacher chosen for each gradebook; empty for nobody.
@@ -22,7 +22,7 @@ struct NewYearRoutes: Sendable {
     let database: Database
     let outbox: Outbox
 
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = NewYearRoutes(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         let schoolClass = RouteSubject.schoolClass(parameter: "class")

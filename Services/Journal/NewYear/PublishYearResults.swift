@@ -11,14 +11,21 @@ import Service
 ///
 /// Counting is expensive, so a run first compares a digest of the count's inputs. The digest omits pupils' transfers
 /// but includes the hour. Once the new year has a mark, only the archive's state is still watched.
-struct PublishYearResults: RepeatedWork {
-    static let name = "year results"
+package struct PublishYearResults: RepeatedWork {
+    package static let name = "year results"
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(3)
+    package let logger: Logger
+    package var pause = Duration.seconds(3)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(3)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: how many events were published.
     @discardableResult
@@ -36,7 +43,7 @@ struct PublishYearResults: RepeatedWork {
     }
 
     /// Returns one page of the last published events, ordered by change of year, for `republish`.
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [YearResultsChanged] {
+    package static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [YearResultsChanged] {
         try tx.rows(
             "select told from year_change where told is not null and (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)",
             as: JSON<YearResultsChanged>.self

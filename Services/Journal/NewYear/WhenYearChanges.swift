@@ -6,8 +6,9 @@ import Messaging
 import Postgres
 
 /// Consumes a school's change of year (MV-11, MV-12): applies it once each time it is applied, and reverts an undo.
-enum WhenYearChanges {
-    static let hearing = Hearing(queue: "journal.years", [.each(YearChangeChanged.self) { try react(to: $0, at: Date(), in: $1, $2) }])
+package enum WhenYearChanges {
+    package static let hearing = Hearing(
+        queue: "journal.years", [.each(YearChangeChanged.self) { try react(to: $0, at: Date(), in: $1, $2) }])
 
     static func react(to heard: Received<YearChangeChanged>, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let event = heard.event

@@ -3,15 +3,15 @@ import Events
 import Kernel
 
 /// The name, class and colour by which a family's page shows whose it is.
-struct ChildHeading: Sendable {
-    let name: String
+package struct ChildHeading: Sendable {
+    package let name: String
     /// For paper, which leaves the family.
-    let fullName: String
-    let className: String
-    let accent: String
+    package let fullName: String
+    package let className: String
+    package let accent: String
 
     /// - Parameter then: his class in the year that the page shows, where it is known.
-    init(_ child: ChildRecord, then: ClassName? = nil) {
+    package init(_ child: ChildRecord, then: ClassName? = nil) {
         name = child.name?.given ?? child.pupilCode
         fullName = child.name?.full ?? child.pupilCode
         className = (then ?? child.className)?.description ?? ""

@@ -4,11 +4,11 @@ import Kernel
 import Web
 
 /// The links to the same page of a family's other children.
-enum ChildSwitch {
+package enum ChildSwitch {
     /// Nil for a single child.
     ///
     /// - Parameter address: makes the address of the page for a child.
-    static func row(_ children: [ChildRecord], current: UUID, _ visit: Visit, address: (UUID) -> String) -> LinkRow? {
+    package static func row(_ children: [ChildRecord], current: UUID, _ visit: Visit, address: (UUID) -> String) -> LinkRow? {
         guard children.count > 1 else { return nil }
         return LinkRow(
             visit.tr("Children"),

@@ -4,7 +4,7 @@ import Postgres
 import Web
 
 /// How much of a class's attendance pages a user may see.
-enum ClassSight: Comparable {
+package enum ClassSight: Comparable {
     /// Who is here and who is not, without reasons: the psychologist.
     case presence
     /// Also parents' notes, reasons and missed lessons: the social pedagogue.
@@ -12,7 +12,7 @@ enum ClassSight: Comparable {
     /// Also marks, releases and achievements: the class teacher and the heads.
     case everything
 
-    init(of visit: Visit, at schoolClass: UUID, in tx: borrowing Transaction) throws {
+    package init(of visit: Visit, at schoolClass: UUID, in tx: borrowing Transaction) throws {
         func may(_ permission: Permission) throws -> Bool {
             try Directory.decide(visit.viewer, permission, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed
         }

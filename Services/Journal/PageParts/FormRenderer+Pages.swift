@@ -2,7 +2,7 @@ import Web
 
 extension FormRenderer {
     /// Returns an input's value from the refused form, or else from the URL's query.
-    func sentOrLinked<Value>(_ input: Input<Value>) -> Value? { reader?[input] ?? visit.query(input) }
+    package func sentOrLinked<Value>(_ input: Input<Value>) -> Value? { reader?[input] ?? visit.query(input) }
 
     /// The errors that none of these fields shows, for a notice above the form; nil when there are none.
     func notice(besides fields: [Field]) -> String? {

@@ -3,5 +3,7 @@ import Web
 
 extension Language {
     /// A number of tenths as people write it: `3`, `1,5`.
-    func text(tenths: Int) -> String { "\(tenths / 10)" + (tenths % 10 == 0 ? "" : "\(self == .russian ? "," : ".")\(tenths % 10)") }
+    package func text(tenths: Int) -> String {
+        "\(tenths / 10)" + (tenths % 10 == 0 ? "" : "\(self == .russian ? "," : ".")\(tenths % 10)")
+    }
 }

@@ -3,7 +3,7 @@ import Web
 
 extension LinkRow {
     /// The class teacher's pages of a class.
-    static func ofClass(_ schoolClass: UUID, current: String, sight: ClassSight = .everything, _ visit: Visit) -> LinkRow {
+    package static func ofClass(_ schoolClass: UUID, current: String, sight: ClassSight = .everything, _ visit: Visit) -> LinkRow {
         func link(_ page: String, _ title: String, _ address: String) -> Link { Link(title, address, isCurrent: page == current) }
         let tabs: [(needs: ClassSight, link: Link)] = [
             (.presence, link("today", visit.tr("Today"), Routes.address("/journal/classes/{class}/today", schoolClass))),

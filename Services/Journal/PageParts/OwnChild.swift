@@ -6,20 +6,20 @@ import Web
 
 /// Chooses the child whose page opens when a family enters a section.
 /// That is the child in the query, else the one chosen last, else the first; a pupil always gets his own page.
-enum OwnChild {
-    struct Query: Inputs {
+package enum OwnChild {
+    package struct Query: Inputs {
         let child = Input.identifier("child")
         let week = Input.day("week")
         let day = Input.day("day")
         let period = Input.line("period", maximumLength: 20)
     }
 
-    static let query = Query()
+    package static let query = Query()
 
     /// Redirects to that child's page, and passes on the week, day or period that was asked for.
     ///
     /// - Parameter address: makes the address of the page from the child and the query.
-    static func answer(
+    package static func answer(
         _ visit: Visit, _ permission: Permission, _ database: Database,
         address: (UUID, KeyValuePairs<String, (any AddressValue)?>) -> String
     ) async throws -> Answer {

@@ -2,19 +2,19 @@ import Web
 
 extension Input<String> {
     /// Returns an input for a stored name, such as a subject. Inner spaces are kept, or the name would not be found.
-    static func storedName(_ name: String, _ label: Phrase? = nil) -> Input { .text(name, label, maximumLength: 500) }
+    package static func storedName(_ name: String, _ label: Phrase? = nil) -> Input { .text(name, label, maximumLength: 500) }
 }
 
 extension FormReader {
     /// Returns the raw submitted text of an input; nil when it was not sent.
-    func sentText<Value>(of input: Input<Value>) -> String? { has(input) ? FormRenderer(for: visit, typed: form).text(input) : nil }
+    package func sentText<Value>(of input: Input<Value>) -> String? { has(input) ? FormRenderer(for: visit, typed: form).text(input) : nil }
 
     /// Returns a submitted name to search for; nil when none was sent. An invalid one becomes "", which finds nothing.
-    func soughtName(_ input: Input<String>) -> String? { has(input) ? self[input] ?? "" : nil }
+    package func soughtName(_ input: Input<String>) -> String? { has(input) ? self[input] ?? "" : nil }
 }
 
 extension FormRenderer {
     /// Returns this renderer if its form was the one submitted, otherwise one without typed values and errors.
     /// For pages with several forms.
-    func ifSent(_ wasSent: Bool) -> FormRenderer { wasSent ? self : FormRenderer(for: visit, typed: nil) }
+    package func ifSent(_ wasSent: Bool) -> FormRenderer { wasSent ? self : FormRenderer(for: visit, typed: nil) }
 }

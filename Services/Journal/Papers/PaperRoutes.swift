@@ -5,8 +5,8 @@ import Postgres
 import Web
 
 /// The routes that print the class journal and report cards.
-enum PaperRoutes {
-    static func add(to book: inout RouteBook, _ database: Database) {
+package enum PaperRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database) {
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
         let period = PeriodSwitch.input
         book.report("/journal/classes/{class}/papers", .seeMarks, about: schoolClass, inputs: period) {

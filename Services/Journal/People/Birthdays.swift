@@ -6,10 +6,10 @@ import Postgres
 
 /// Pupils' dates of birth, as Identity publishes them.
 /// The class's printed register, the report on pupil movement and a leaver's papers show them.
-enum Birthdays {
+package enum Birthdays {
     /// Stores the pupils' dates of birth.
     /// An equal version may fill in a missing date, which an older Identity did not publish.
-    static func remember(_ received: [Received<PersonChanged>], in tx: borrowing Transaction) throws {
+    package static func remember(_ received: [Received<PersonChanged>], in tx: borrowing Transaction) throws {
         let pupils = received.filter(\.event.isPupil)
         guard !pupils.isEmpty else { return }
         try tx.execute(
@@ -24,7 +24,7 @@ enum Birthdays {
             """)
     }
 
-    static func of(_ pupils: [UUID], in tx: borrowing Transaction) throws -> [UUID: Day] {
+    package static func of(_ pupils: [UUID], in tx: borrowing Transaction) throws -> [UUID: Day] {
         Dictionary(
             try tx.rows(
                 "select person_id, born_on from pupil_birthday where person_id = any(\(pupils)) and born_on is not null", as: UUID.self,

@@ -89,10 +89,10 @@ extension ClassPeoplePage {
 }
 
 /// Who teaches a child what, the class teacher first.
-struct Teachings: Sendable {
-    let people: [(person: PersonRecord, subjects: [String], isClassTeacher: Bool)]
+package struct Teachings: Sendable {
+    package let people: [(person: PersonRecord, subjects: [String], isClassTeacher: Bool)]
 
-    init(of child: UUID, _ schoolClass: UUID, school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
+    package init(of child: UUID, _ schoolClass: UUID, school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
         var subjects: [UUID: Set<String>] = [:]
         let groups = try Directory.groups(of: child, on: day, in: transaction)
         for teacher in try Directory.teachers(of: groups.map(\.id), on: day, in: transaction).values.joined() {

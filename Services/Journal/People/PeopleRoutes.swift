@@ -3,8 +3,8 @@ import Postgres
 import Web
 
 /// Where families see who is in a class.
-enum PeopleRoutes {
-    static func add(to book: inout RouteBook, _ database: Database) {
+package enum PeopleRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database) {
         book.get("/journal/people", .seePeopleOfClass, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seePeopleOfClass, database) { Routes.address("/journal/children/{child}/people", $0, query: $1) }
         }

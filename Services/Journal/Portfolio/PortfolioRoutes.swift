@@ -1,12 +1,13 @@
 import Directory
 import Files
+import JournalCore
 import Kernel
 import Postgres
 import Web
 
 /// The routes of pupils' portfolios: the family's pages, the teachers' pages, and the school's points settings.
-enum PortfolioRoutes {
-    static func add(to book: inout RouteBook, _ database: Database) {
+package enum PortfolioRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database) {
         let forms = AchievementForms(database: database)
         let child = RouteSubject.child(parameter: "child")
         let most = AttachedFile.mostOfForm

@@ -6,10 +6,10 @@ import Postgres
 import Web
 
 /// The routes by which teachers make tests and read their results, and pupils take them.
-enum QuizRoutes {
+package enum QuizRoutes {
     static let upload = "/journal/quizzes/{quiz}/list/preview"
 
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         addQuestions(to: &book, database)
         addLists(to: &book, database)
         addResults(to: &book, database, outbox)

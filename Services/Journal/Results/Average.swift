@@ -3,7 +3,7 @@ import Web
 /// The weighted average of some marks as an exact fraction (FM-1).
 ///
 /// Proposals compare the fraction; only the shown number is rounded.
-struct Average: Sendable, Equatable {
+package struct Average: Sendable, Equatable {
     /// The sum of each mark times its weight in tenths; this and `weights` are scaled by ``unit``.
     private(set) var sum = 0
     /// The weights, in tenths.
@@ -63,7 +63,7 @@ struct Average: Sendable, Equatable {
     func reaches(_ hundredths: Int) -> Bool { weights > 0 && sum * 100 >= hundredths * weights }
 
     /// Returns the rounded average as text, `4,25`; nil if no mark counts.
-    func text(_ language: Language) -> String? { hundredths.map { Self.text(hundredths: $0, language) } }
+    package func text(_ language: Language) -> String? { hundredths.map { Self.text(hundredths: $0, language) } }
 
     static func text(hundredths: Int, _ language: Language) -> String {
         let (whole, rest) = hundredths.quotientAndRemainder(dividingBy: 100)

@@ -10,8 +10,8 @@ import Service
 /// Publishes the averages of pupils whose marks, periods or rules have changed, as their report cards show them.
 ///
 /// Triggers note such pupils in `stale_average`, in the transaction of the change and whoever makes it.
-struct PublishAverages: RepeatedWork {
-    static let name = "averages"
+package struct PublishAverages: RepeatedWork {
+    package static let name = "averages"
     /// How far back the steps of an average are published, in days: a weekly letter needs the average of a week ago.
     static let days = 14
     /// How many pupils one transaction takes from each of the two queues: stale averages and due recounts.
@@ -19,10 +19,17 @@ struct PublishAverages: RepeatedWork {
 
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(10)
+    package let logger: Logger
+    package var pause = Duration.seconds(10)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(10)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: the number of pupils whose averages were published.
     @discardableResult
@@ -40,7 +47,7 @@ struct PublishAverages: RepeatedWork {
     }
 
     /// Marks as stale the averages of pupils who changed class or school, and so perhaps periods and rules.
-    static func recount(_ pupils: [UUID], in tx: borrowing Transaction) throws {
+    package static func recount(_ pupils: [UUID], in tx: borrowing Transaction) throws {
         let present = try Directory.children(pupils, in: tx).filter { !$0.hasLeft }.map(\.id)
         guard !present.isEmpty else { return }
         // A note that stands is enough: its lock makes the round wait for this commit. One that the round is taking counts as gone.
@@ -52,7 +59,7 @@ struct PublishAverages: RepeatedWork {
     }
 
     /// Returns one page of the stored averages as events, ordered by pupil, for `republish`.
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [AveragesChanged] {
+    package static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [AveragesChanged] {
         try tx.rows(
             """
             select person_id, version, averages from pupil_average

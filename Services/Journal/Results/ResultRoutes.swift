@@ -5,8 +5,8 @@ import Postgres
 import Web
 
 /// The routes of report cards, period marks, control works and debts.
-enum ResultRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, reports: [any SchoolReport.Type]) {
+package enum ResultRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, reports: [any SchoolReport.Type]) {
         let child = RouteSubject.child(parameter: "child")
         let period = PeriodSwitch.input
         book.get("/journal/results", .seeMarks, about: .oneself, inputs: OwnChild.query) {

@@ -2,10 +2,10 @@ import Kernel
 import Web
 
 /// The grading periods of a grade's school years: the school's terms or, for the oldest grades, half-years.
-struct StudyPeriods: Sendable, Equatable {
-    struct Period: Sendable, Hashable {
+package struct StudyPeriods: Sendable, Equatable {
+    package struct Period: Sendable, Hashable {
         /// The calendar year in which the school year began.
-        let year: Int
+        package let year: Int
         /// The period's number in its year, from 1; 0 for the year as a whole.
         let number: Int
         /// The school's name for the period; empty for a whole year.
@@ -71,7 +71,7 @@ struct StudyPeriods: Sendable, Equatable {
     init(joining periods: [Period]) { all = periods }
 
     /// Returns the calendar year in which a day's school year begins; July and August belong to the coming one.
-    static func year(of day: Day) -> Int { day.month >= 7 ? day.year : day.year - 1 }
+    package static func year(of day: Day) -> Int { day.month >= 7 ? day.year : day.year - 1 }
 
     /// Returns today's school year, September to August, for a school that has entered no terms.
     private static func bareYear(with today: Day, _ calendar: SchoolCalendar) -> Period {
@@ -105,7 +105,7 @@ struct StudyPeriods: Sendable, Equatable {
 
 extension StudyPeriods {
     /// The title of a period as it stands after «за»: `2-ю четверть`, `1-е полугодие`. Any other title stays as it is.
-    static func accusative(_ title: String) -> String {
+    package static func accusative(_ title: String) -> String {
         var words = title.split(separator: " ").map(String.init)
         guard words.count > 1, let ending = ["четверть": "-ю", "полугодие": "-е", "триместр": "-й"][words[1]] else { return title }
         let ordinal = words[0]
@@ -120,7 +120,7 @@ extension StudyPeriods {
 
 extension StudyPeriods.Period {
     /// Returns the title: `2 четверть`; `2 четверть 2025/26` outside today's year; `2026/27 учебный год` for a year.
-    func title(_ visit: Visit) -> String {
+    package func title(_ visit: Visit) -> String {
         let years = "\(year)/\((year + 1) % 100 < 10 ? "0" : "")\((year + 1) % 100)"
         if isYear { return visit.tr("School year %@", years) }
         return visit.format.term(name) + (year == StudyPeriods.year(of: visit.today) ? "" : " \(years)")

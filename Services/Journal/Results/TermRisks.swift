@@ -4,23 +4,23 @@ import Kernel
 import Postgres
 
 /// The subjects in which a class's pupils risk failing a period: the average gives a 2, or too few marks near its end.
-struct TermRisks: Sendable {
-    struct Risk: Sendable, Equatable {
-        let subject: String
+package struct TermRisks: Sendable {
+    package struct Risk: Sendable, Equatable {
+        package let subject: String
         /// How many marks there are.
-        let count: Int
+        package let count: Int
         /// The failing average; nil if the risk is that there are too few marks.
-        let average: Average?
+        package let average: Average?
     }
 
-    let period: StudyPeriods.Period
+    package let period: StudyPeriods.Period
     /// The risks by pupil; pupils without a risk have no entry.
-    let byPupil: [UUID: [Risk]]
+    package let byPupil: [UUID: [Risk]]
 
     /// Too few marks count as a risk when the period ends within this many days.
     private static let soon = 14
 
-    static func of(
+    package static func of(
         _ pupils: [UUID], in record: ClassRecord, _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction
     ) throws -> TermRisks {
         let period = StudyPeriods(calendar, grade: record.name.grade, today: today).period(on: today)

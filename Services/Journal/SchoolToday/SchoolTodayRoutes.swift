@@ -4,8 +4,8 @@ import Postgres
 import Web
 
 /// The first page of a school's director and deputy heads, and the lists behind it.
-enum SchoolTodayRoutes {
-    static func add(to book: inout RouteBook, _ database: Database) {
+package enum SchoolTodayRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database) {
         let school = RouteSubject.school(parameter: "school")
         book.get("/journal/school", .seeSchoolToday, about: .anySchool, inputs: SchoolSearchPage.typed) { visit in
             let first = try await database.read { tx -> SchoolRecord? in

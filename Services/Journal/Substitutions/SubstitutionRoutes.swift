@@ -7,8 +7,8 @@ import Postgres
 import Web
 
 /// The routes by which the deputy head changes lessons of single days.
-enum SubstitutionRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum SubstitutionRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = SubstitutionForms(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         book.get("/journal/substitutions", .manageTimetable, about: .anySchool) { visit in

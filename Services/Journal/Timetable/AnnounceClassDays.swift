@@ -6,8 +6,10 @@ import Messaging
 import Postgres
 
 /// Tells what lessons the classes of a school have in the last and the next seven days; only what is new.
-struct AnnounceClassDays {
+package struct AnnounceClassDays {
     let school: UUID
+
+    package init(school: UUID) { self.school = school }
 
     /// A day as it was last published.
     private struct Published {
@@ -19,7 +21,7 @@ struct AnnounceClassDays {
 
     /// - Returns: how many days of classes were told.
     @discardableResult
-    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         // Two at once would give one version twice.
         try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
         let today = try Directory.zone(of: school, in: transaction).day(of: now)

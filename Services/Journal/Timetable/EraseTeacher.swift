@@ -2,8 +2,8 @@ import Foundation
 import Postgres
 
 /// Erases a teacher's name from the saved name mappings of imports and from the stored copies of published days.
-enum EraseTeacher {
-    static func run(_ person: UUID, in tx: borrowing Transaction) throws {
+package enum EraseTeacher {
+    package static func run(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from timetable_name where kind = 'teacher' and lower(meaning) = \(person.uuidString.lowercased())")
         // Days as they were told have names without identifiers. Those that still matter are told anew within the hour.
         try tx.execute(

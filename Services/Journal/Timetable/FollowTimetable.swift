@@ -7,10 +7,12 @@ import Postgres
 ///
 /// A teacher may write in a class's gradebook exactly as long as the timetable names him.
 /// Before a school year begins, the timetable of its first day counts.
-struct FollowTimetable {
+package struct FollowTimetable {
     let school: UUID
 
-    func run(at now: Date, in transaction: borrowing Transaction) throws {
+    package init(school: UUID) { self.school = school }
+
+    package func run(at now: Date, in transaction: borrowing Transaction) throws {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let day = max(today, try SchoolCalendar.of(school: school, in: transaction).firstDay(ofYearWith: today))
         let holds: SQL = "(s.from_on is null or s.from_on <= \(day)) and (s.until_on is null or s.until_on >= \(day))"

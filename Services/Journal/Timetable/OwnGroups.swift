@@ -4,13 +4,13 @@ import Postgres
 
 /// In which groups of their classes pupils learn, day by day: a class divided for English has two lessons at one hour,
 /// and each pupil has one of them.
-struct OwnGroups: Sendable {
+package struct OwnGroups: Sendable {
     /// The group memberships, by pupil ID.
     private let stays: [UUID: [GroupPeople.Learner]]
 
     init(_ stays: [GroupPeople.Learner]) { self.stays = Dictionary(grouping: stays, by: \.personID) }
 
-    static func of(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> OwnGroups {
+    package static func of(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> OwnGroups {
         // The statement that his clubs need too.
         if pupils.count == 1 { return try OwnStays(of: pupils[0], in: transaction).groups }
         let stays = try transaction.records(
@@ -35,7 +35,7 @@ struct OwnGroups: Sendable {
     }
 
     /// Returns the lessons among `slots` that a pupil attends: those of the whole class and of his own groups.
-    func own(
+    package func own(
         _ slots: [SchoolTimetable.Slot], of pupil: UUID, in schoolClass: UUID, on day: Day, by timetable: SchoolTimetable
     ) -> [SchoolTimetable.Slot] {
         slots.filter { learns(pupil, in: $0.part, $0.subject, of: schoolClass, on: day, by: timetable) }

@@ -4,26 +4,26 @@ import Kernel
 import Postgres
 
 /// The lessons of a school's classes on any day: the lines that held then, the bells and the calendar put together.
-struct SchoolTimetable: Sendable, Equatable {
+package struct SchoolTimetable: Sendable, Equatable {
     /// A part of a class that learns by itself, or several classes that learn together.
-    struct Part: Sendable, Hashable {
-        let id: UUID
-        let title: String
+    package struct Part: Sendable, Hashable {
+        package let id: UUID
+        package let title: String
         /// The first is the class in whose journal its lessons stand.
-        let classIDs: [UUID]
+        package let classIDs: [UUID]
         /// Whether all pupils of its classes are in it.
         let isWhole: Bool
     }
 
-    struct Slot: Sendable, Equatable {
-        let number: Int
-        let subject: String
+    package struct Slot: Sendable, Equatable {
+        package let number: Int
+        package let subject: String
         let rooms: [String]
         let teachers: [UUID]
         /// Who learns; nil for the whole class.
-        var part: Part?
+        package var part: Part?
         /// What is otherwise on this day than in the timetable.
-        var change: LessonChange?
+        package var change: LessonChange?
         /// Whether it is held here and now: neither cancelled nor moved to another hour.
         var isHeld = true
 
@@ -31,20 +31,20 @@ struct SchoolTimetable: Sendable, Equatable {
         var room: String? { rooms.isEmpty ? nil : rooms.joined(separator: ", ") }
 
         /// Where it stands in the books.
-        func key(in schoolClass: UUID, on day: Day) -> LessonKey {
+        package func key(in schoolClass: UUID, on day: Day) -> LessonKey {
             var key = LessonKey(classID: part?.classIDs.first ?? schoolClass, day: day, number: number, groupID: part?.id)
             if let own = change?.heldID, own != key.lessonID { key.ownID = own }
             return key
         }
     }
 
-    struct Bell: Sendable, Equatable {
-        let starts: TimeOfDay
-        let ends: TimeOfDay
+    package struct Bell: Sendable, Equatable {
+        package let starts: TimeOfDay
+        package let ends: TimeOfDay
     }
 
     let school: UUID
-    private(set) var calendar: SchoolCalendar
+    package private(set) var calendar: SchoolCalendar
     /// The bells of every day in the first shift; when a lesson is, ``bell(_:of:on:)`` says.
     let bells: [Int: Bell]
     let ringing: SchoolBells
@@ -58,7 +58,7 @@ struct SchoolTimetable: Sendable, Equatable {
     private let changes: [Day: [LessonChange]]
 
     /// - Parameter only: one class, nil for all of the school.
-    static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> SchoolTimetable {
+    package static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> SchoolTimetable {
         try TimetableSnapshot.of(school: school, in: transaction).timetable(only: only)
     }
 
@@ -99,13 +99,13 @@ struct SchoolTimetable: Sendable, Equatable {
 
     /// What a class has on a day, holidays, moved days and this day's changes considered: all its groups' lessons. What one pupil has of
     /// them, `OwnGroups` says.
-    func slots(of schoolClass: UUID, on day: Day) -> [Slot] {
+    package func slots(of schoolClass: UUID, on day: Day) -> [Slot] {
         let plan = plan(of: schoolClass, on: day)
         return changes[day] == nil ? plan : plan.filter(\.isHeld)
     }
 
     /// The same with the lessons that are cancelled or held at another hour.
-    func plan(of schoolClass: UUID, on day: Day) -> [Slot] {
+    package func plan(of schoolClass: UUID, on day: Day) -> [Slot] {
         guard calendar.notBeforeHorizon(day) == day else { return [] }
         let usual = usual(of: schoolClass, on: day)
         guard let changes = changes[day], !changes.isEmpty else { return usual }
@@ -160,12 +160,12 @@ struct SchoolTimetable: Sendable, Equatable {
     }
 
     /// When a lesson of a class begins and ends.
-    func bell(_ number: Int, of schoolClass: UUID, on day: Day) -> Bell? {
+    package func bell(_ number: Int, of schoolClass: UUID, on day: Day) -> Bell? {
         ringing.bell(number, of: schoolClass, on: calendar.weekday(followedOn: day) ?? day.weekday, day)
     }
 
     /// The same on a weekday that nothing makes unlike others.
-    func bell(_ number: Int, of schoolClass: UUID, onEvery weekday: Int) -> Bell? { ringing.bell(number, of: schoolClass, on: weekday) }
+    package func bell(_ number: Int, of schoolClass: UUID, onEvery weekday: Int) -> Bell? { ringing.bell(number, of: schoolClass, on: weekday) }
 
     /// What the school calls the bells that ring on this day alone.
     func shortDay(_ day: Day) -> String? { ringing.variant(on: day)?.name }
@@ -189,7 +189,7 @@ struct SchoolTimetable: Sendable, Equatable {
     /// The classes from which the pupils of a group come.
     func classes(of group: UUID) -> [UUID] { parts[group]?.classIDs ?? [group] }
 
-    func part(_ id: UUID) -> Part? { parts[id] }
+    package func part(_ id: UUID) -> Part? { parts[id] }
 
     /// The groups with pupils of a class that ever had a lesson of their own.
     func partIDs(of schoolClass: UUID) -> [UUID] { parts.values.filter { $0.classIDs.contains(schoolClass) }.map(\.id) }
@@ -257,7 +257,7 @@ struct SchoolTimetable: Sendable, Equatable {
     // MARK: - What is learned
 
     /// What a class learned as a whole at any time of the school year of a day, in the alphabet; of a group, what that learned.
-    func subjects(of schoolClass: UUID, part: UUID? = nil, inYearWith day: Day) -> [String] {
+    package func subjects(of schoolClass: UUID, part: UUID? = nil, inYearWith day: Day) -> [String] {
         let begin = calendar.firstDay(ofYearWith: day)
         let own = (lines[schoolClass] ?? []).filter { line in
             line.group == part ?? schoolClass && line.until.map { $0 >= begin } ?? true
@@ -266,7 +266,7 @@ struct SchoolTimetable: Sendable, Equatable {
     }
 
     /// The groups of a class that have lessons of their own in the school year of a day.
-    func parts(of schoolClass: UUID, inYearWith day: Day) -> [Part] {
+    package func parts(of schoolClass: UUID, inYearWith day: Day) -> [Part] {
         let begin = calendar.firstDay(ofYearWith: day)
         let groups = Set((lines[schoolClass] ?? []).filter { $0.until.map { $0 >= begin } ?? true }.map(\.group))
         return groups.compactMap { parts[$0] }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }

@@ -6,12 +6,12 @@ import Web
 
 extension Input<Day> {
     /// Returns an input for a day at most 400 days from today, which catches a mistyped year.
-    static func nearDay(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
+    package static func nearDay(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
         day(name, label, hint: hint).within(days: -400...400).explained(.tr("A day of this school year or the next."))
     }
 
     /// The first day on which a changed timetable holds.
-    static var holdsFrom: Input { nearDay("from", .tr("Holds from"), hint: .tr("Days before stay as they were.")) }
+    package static var holdsFrom: Input { nearDay("from", .tr("Holds from"), hint: .tr("Days before stay as they were.")) }
 }
 
 extension Input<Int> {
@@ -41,7 +41,7 @@ extension Input<[UUID]> {
 
 extension Input<LessonChange.Place> {
     /// A lesson by its day and number: `2026-11-20/3`.
-    static func dayAndNumber(_ name: String, _ label: Phrase) -> Input {
+    package static func dayAndNumber(_ name: String, _ label: Phrase) -> Input {
         Input<String>.line(name, label, maximumLength: 20).ifEmpty(.tr("Choose one.")).converted(
             .tr("Choose one."),
             read: { text -> LessonChange.Place? in
@@ -55,10 +55,10 @@ extension Input<LessonChange.Place> {
 
 extension Input<Bool> {
     /// Saves a lesson although it clashes with another.
-    static var anyway: Input { yesWhenSent("anyway") }
+    package static var anyway: Input { yesWhenSent("anyway") }
 
     /// A button or box that means yes by being sent, whatever its value: it is read with `FormReader.has`.
-    static func yesWhenSent(_ name: String, value: String = "yes") -> Input { choice(name, among: [(value, true, nil)]).or(false) }
+    package static func yesWhenSent(_ name: String, value: String = "yes") -> Input { choice(name, among: [(value, true, nil)]).or(false) }
 }
 
 /// The fields that choose the class or group of a new lesson, one-off or weekly.

@@ -7,8 +7,8 @@ import Postgres
 import Web
 
 /// Where the timetable is looked at and changed.
-enum TimetableRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum TimetableRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
             try await TimetablePage(for: $0, database)
         }

@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("The archive", .serialized, .database(JournalService.migrations)) struct ArchiveTests {
     /// 5 November 2027, when 2026/27 is closed.

@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Journals of clubs", .serialized, .database(JournalService.migrations)) struct ClubTests {
     @Test("JR-08: the teacher of a club writes down who was there and how he did; his mother reads it; it is no missed lesson of the class")

@@ -12,6 +12,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Clubs in diary, timetable and calendar", .serialized, .database(JournalService.migrations)) struct ClubTimetableTests {
     private let palace = Palace()

@@ -4,6 +4,8 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalCore
+@testable import JournalCourses
 
 /// Who gets a place in a course, without a database.
 @Suite("Modular courses: the rules") struct CourseRulesTests {

@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCourses
 
 /// Modular courses on their way to a group. It is Friday, 20 November 2026, 12:47; on Wednesdays there is biology at 9:25.
 @Suite("Modular courses", .serialized, .database(JournalService.migrations)) struct CourseTests {

@@ -4,6 +4,7 @@ import Kernel
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 private func day(_ text: String) -> Day { Day(text)! }
 

@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 private func day(_ text: String) -> Day { Day(text)! }
 

@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("A family's calendar", .serialized, .database(JournalService.migrations)) struct CalendarTests {
     @Test("BY-16: an independent reader finds lessons, control works and days off behind the address, until it is taken back")

@@ -6,6 +6,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Standings that are kept ready", .serialized, .database(JournalService.migrations)) struct KeptStandingsTests {
     private let school = School()

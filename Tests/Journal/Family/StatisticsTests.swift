@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("How a term goes, on its page", .serialized, .database(JournalService.migrations)) struct StatisticsPageTests {
     private let school = School()

@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// It is Friday, 20 November 2026, 12:47: biology is over, and history runs.
 @Suite("Today's note of absence", .serialized, .database(JournalService.migrations)) struct TodaysNoteTests {

@@ -8,6 +8,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// Today is Friday, 20 November 2026, 12:47; biology was the third lesson.
 @Suite("A lesson's keypad", .serialized, .database(JournalService.migrations)) struct KeypadTests {

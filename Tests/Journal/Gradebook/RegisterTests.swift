@@ -8,6 +8,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// The journal's page as it is printed and kept. Today is Friday, 20 November 2026.
 @Suite("The register", .serialized, .database(JournalService.migrations)) struct RegisterTests {

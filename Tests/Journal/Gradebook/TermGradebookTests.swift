@@ -8,6 +8,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// The gradebook over a whole term, what the teacher's day says, and the marks that a school gives. Today is Friday, 20 November 2026,
 /// 12:47; biology is on Wednesdays and Fridays.

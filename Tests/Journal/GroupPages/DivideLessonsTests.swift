@@ -9,6 +9,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Dividing the lessons of a divided class", .serialized, .database(JournalService.migrations)) struct DivideLessonsTests {
     @Test("LS-3: the page offers to divide the lessons; from that day each group has its own, and nothing before it changes")

@@ -12,6 +12,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 /// Somebody of the school with a browser.
 private struct Visitor: Sendable {

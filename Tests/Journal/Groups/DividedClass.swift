@@ -6,6 +6,7 @@ import Testing
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 /// Class 7 «Б» of ``School``, divided for English: Egor learns in the first group, Masha in the second.
 struct DividedClass: Sendable {

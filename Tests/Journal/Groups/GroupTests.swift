@@ -9,6 +9,7 @@ import Testing
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 @testable import Postgres
 
 /// Two classes of a school, as Journal hears of them.

@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// Today is Friday, 20 November 2026; the quarter began on the 2nd. Biology is on Wednesdays (second) and Fridays (third).
 @Suite("The class of that day", .serialized, .database(JournalService.migrations)) struct RollTests {

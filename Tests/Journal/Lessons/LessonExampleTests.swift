@@ -10,6 +10,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 /// 7Б of 28 pupils, as the rules of lessons and their changes describe it.
 @Suite("Examples of lessons", .serialized, .database(JournalService.migrations)) struct LessonExampleTests {

@@ -12,6 +12,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 /// How lessons stand in a week, and what becomes of marks and homework when a day is otherwise.
 @Suite("Rules of lessons", .serialized, .database(JournalService.migrations)) struct LessonRulesTests {

@@ -9,6 +9,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// What closes by itself, and who opens it. Today is Friday, 20 November 2026.
 @Suite("What closes by itself", .serialized, .database(JournalService.migrations)) struct LockTests {

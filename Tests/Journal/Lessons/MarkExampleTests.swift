@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// What a work can be given beside a mark, with the examples that a school would check by hand. Today is Friday, 20 November 2026.
 @Suite("What a work is given", .serialized, .database(JournalService.migrations)) struct MarkExampleTests {

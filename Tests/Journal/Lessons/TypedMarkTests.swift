@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// Signs, pasted columns and marks for lessons to come. Today is Friday, 20 November 2026, 12:47.
 @Suite("Marks as they are typed", .serialized, .database(JournalService.migrations)) struct TypedMarkTests {

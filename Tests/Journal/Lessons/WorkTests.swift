@@ -9,6 +9,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// What a cell of the gradebook can say, without a database.
 @Suite("Works, parts and attempts: the rules") struct WorkRulesTests {

@@ -10,6 +10,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 /// Lists of a school that changes systems in the middle of its year.
 @Suite(.database(JournalService.migrations)) struct HistoryTests {

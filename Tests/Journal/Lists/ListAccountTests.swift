@@ -8,6 +8,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("What the journal's lists leave unused", .serialized, .database(JournalService.migrations)) struct ListAccountTests {
     private let school = School()

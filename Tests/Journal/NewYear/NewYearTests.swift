@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("The change of year", .serialized, .database(JournalService.migrations)) struct NewYearTests {
     private static func day(_ text: String) -> Day { TurningSchool.day(text) }

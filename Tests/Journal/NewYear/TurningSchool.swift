@@ -11,6 +11,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 /// ``School`` at the end of 2025/26, with 6Б, 7Б and 8Б. The change of year takes 6Б to 7Б and 7Б to 8Б; 8Б finishes.
 ///

@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("The class's papers", .serialized, .database(JournalService.migrations)) struct ClassBookTests {
     /// What the tables hold about the pupils of 7 «Б», as the cells of a book.

@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// Today is 20 November 2026. The year 2025/26 ended on 26 May.
 @Suite("Orders, and those who leave", .serialized, .database(JournalService.migrations)) struct LeaverTests {

@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("People of a class", .serialized, .database(JournalService.migrations)) struct ClassPeopleTests {
     @Test("SC-05: families read who teaches and learns, and which parents have registered; a pupil no parents; nobody a telephone")

@@ -4,6 +4,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Lesson plans from files and from Word") struct PlanFileTests {
     private func pasted(_ text: String) throws -> PlanFile { try PlanFile(Data(text.utf8), name: nil, grade: 7) }

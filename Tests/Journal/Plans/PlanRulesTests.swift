@@ -4,6 +4,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Rules of lesson plans") struct PlanRulesTests {
     private let first: Day

@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Lesson plans and the norms of homework", .serialized, .database(JournalService.migrations)) struct PlanTests {
     /// The pages of one gradebook's plan, as one reader has them.

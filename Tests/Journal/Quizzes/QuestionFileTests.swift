@@ -5,6 +5,8 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
+@testable import JournalQuizzes
 
 extension QuestionList {
     /// `choice 2 Где?: +тут | -там (25 %)` for each question.

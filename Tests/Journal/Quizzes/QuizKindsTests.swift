@@ -10,6 +10,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalQuizzes
 
 /// Lists, pairs, weights, pictures and steps of marks on their way through the pages. It is Friday, 20 November 2026, 12:47.
 @Suite("Tests for pupils: lists and kinds of questions", .serialized, .database(JournalService.migrations)) struct QuizKindsTests {

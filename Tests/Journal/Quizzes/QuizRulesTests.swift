@@ -4,6 +4,8 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalCore
+@testable import JournalQuizzes
 
 /// What an answer is worth and how questions are read, without a database.
 @Suite("Tests for pupils: the rules") struct QuizRulesTests {

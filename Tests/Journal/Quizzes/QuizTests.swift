@@ -9,6 +9,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalQuizzes
 
 /// Tests on their way from the teacher to a pupil and back. It is Friday, 20 November 2026, 12:47; biology is the third lesson.
 @Suite("Tests for pupils", .serialized, .database(JournalService.migrations)) struct QuizTests {

@@ -3,6 +3,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalQuizzes
 
 @Suite("Typed answers") struct TypedAnswerTests {
     /// Each line is one answer in several spellings. No two lines mean the same, however alike they look.

@@ -9,6 +9,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// «Поведение», a result without a subject. Today is Friday, 20 November 2026.
 @Suite("Behaviour", .serialized, .database(JournalService.migrations)) struct BehaviourTests {

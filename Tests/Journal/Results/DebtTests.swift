@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// A year that was not passed, from the list of results to the second attempt. Today is Friday, 20 November 2026.
 @Suite("Years not passed", .serialized, .database(JournalService.migrations)) struct DebtTests {

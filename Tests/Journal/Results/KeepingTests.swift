@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite struct SubjectHabitsTests {
     @Test("a subject's name says whether it has marks and homework, however it is spelt") func names() {

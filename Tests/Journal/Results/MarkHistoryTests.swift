@@ -8,6 +8,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// BY-14: nobody changes a mark unnoticed. Today is Friday, 20 November 2026.
 @Suite("History of marks", .serialized, .database(JournalService.migrations)) struct MarkHistoryTests {

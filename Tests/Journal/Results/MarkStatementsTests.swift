@@ -10,6 +10,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("How many statements the pages of marks send", .serialized, .database(JournalService.migrations)) struct MarkStatementsTests {
     private let school = School()

@@ -12,6 +12,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// A pupil who learned English in one group, then in the other, then at another school. Today is Friday, 20 November 2026.
 @Suite("A pupil who has moved", .serialized, .database(JournalService.migrations)) struct MovedPupilTests {

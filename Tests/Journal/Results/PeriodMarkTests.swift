@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// Who sets the marks of a period, what reports say of the missing ones, and closing by mistake. Today is Friday, 20 November 2026.
 @Suite("Marks of a period that somebody meant", .serialized, .database(JournalService.migrations)) struct PeriodMarkTests {

@@ -11,6 +11,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Averages for other services", .database(JournalService.migrations)) struct PublishedAveragesTests {
     private let school = School()

@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// What a family reads of results, and how teacher and deputy head come to them. Today is Friday, 20 November 2026.
 @Suite("Pages of results", .serialized, .database(JournalService.migrations)) struct ResultPagesTests {

@@ -6,6 +6,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 /// From marks to the report card: the rules alone, with the examples that a school would check by hand.
 @Suite("Rules of results") struct ResultRulesTests {

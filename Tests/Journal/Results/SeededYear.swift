@@ -9,6 +9,7 @@ import Testing
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 /// The year 2026/27 of class 7 «Б» of ``School``, written down to its end: quarters of 8, 8, 10 and 8 weeks.
 ///

@@ -3,6 +3,7 @@ import Spreadsheet
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("A report's table as kept copies store it") struct StoredReportTests {
     @Test("a stored table is read, and written again with the same fields") func storedForm() throws {

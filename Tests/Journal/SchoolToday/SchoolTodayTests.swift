@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("What a head types into the search") struct SchoolQueryTests {
     private static let classes = ["7А", "7Б", "7В", "1А", "11", "9.1"].compactMap { ClassName($0) }

@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("A substitute falls ill", .serialized, .database(JournalService.migrations)) struct AbsentSubstituteTests {
     private let divided = DividedClass()

@@ -11,6 +11,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Hours of substitution") struct SubstitutionHoursTests {
     @Test("LS-13: 14 lessons, 9 replaced, 3 joined, 2 cancelled: 12 hours to others, the plan is short by 2") func example() throws {

@@ -9,6 +9,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// Journal's copies of what Ledger and Identity own, and the numbers that it carries to Ledger.
 @Suite("Copies of certificates", .serialized, .database(JournalService.migrations)) struct CertificateCopyTests {

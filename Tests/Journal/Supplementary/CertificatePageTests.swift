@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// The family's pages of a certificate, its contracts and its ratings. The sums are those of the example of CE-5 to CE-10.
 @Suite("The family's certificate", .serialized, .database(JournalService.migrations)) struct CertificatePageTests {

@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// Contracts that a certificate pays, from the family's and the organisation's pages to what Ledger is asked.
 @Suite("Contracts that wait for Ledger", .serialized, .database(JournalService.migrations)) struct ContractFundingTests {

@@ -7,6 +7,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// Days decide what a contract is.
 @Suite("Days of contracts") struct ContractDayTests {

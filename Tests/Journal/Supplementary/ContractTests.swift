@@ -9,6 +9,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// Families and organisations at work with applications and contracts. It is Friday, 20 November 2026, unless a day is named.
 @Suite("Applications and contracts", .serialized, .database(JournalService.migrations)) struct ContractTests {

@@ -7,6 +7,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 @testable import Postgres
 
 /// The schema in which no money moved for a contract. It has plans (450) and changes of year (510), for today's program opens its school.

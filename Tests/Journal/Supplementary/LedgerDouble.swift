@@ -7,6 +7,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// Says to Journal what Ledger would, about the robotics of a ``Palace``: 10,800 roubles for 72 hours, of which the register pays 120 each.
 struct LedgerDouble: Sendable {

@@ -9,6 +9,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// An organisation of supplementary education beside the school: robotics for one group, and another organisation next door.
 struct Palace: Sendable {

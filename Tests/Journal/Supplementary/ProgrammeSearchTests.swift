@@ -8,6 +8,8 @@ import Testing
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
+@testable import JournalSupplementary
 
 @Suite("Search among programmes") struct ProgrammeSearchTests {
     /// Words in several of their forms.

@@ -11,6 +11,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalSupplementary
 
 /// Programmes of supplementary education, from the organisation's desk to a family. It is Friday, 20 November 2026.
 @Suite("Programmes of supplementary education", .serialized, .database(JournalService.migrations)) struct ProgrammeTests {

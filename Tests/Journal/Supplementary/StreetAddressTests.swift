@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 @testable import Journal
+@testable import JournalSupplementary
 
 @Suite("Addresses as people write them") struct StreetAddressTests {
     private static let organisations = [

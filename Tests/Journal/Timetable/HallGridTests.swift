@@ -5,6 +5,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 extension FileTimetable {
     /// A line for each lesson, sorted: class, group, day/number, subject, teachers, rooms, and the weeks unless it is held in all.

@@ -8,6 +8,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Terms that are too long", .database(JournalService.migrations)) struct LongTermTests {
     private let school = School()

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Titles of periods") struct PeriodTitleTests {
     @Test("after «за» a title is in the accusative, however the school has named the period") func accusative() {

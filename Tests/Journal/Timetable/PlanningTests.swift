@@ -10,6 +10,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Planning", .serialized, .database(JournalService.migrations)) struct PlanningTests {
     private let divided = DividedClass()

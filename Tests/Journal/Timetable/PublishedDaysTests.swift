@@ -10,6 +10,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("School days that Journal publishes", .database(JournalService.migrations)) struct PublishedDaysTests {
     private let school = School()

@@ -9,6 +9,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 /// NT-08: bells and holidays are told to the others, for everybody to read.
 @Suite("Hours of a school", .database(JournalService.migrations)) struct SchoolHoursTests {

@@ -10,6 +10,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 private func day(_ text: String) throws -> Day { try #require(Day(text)) }
 

@@ -10,6 +10,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("One lesson of the week", .serialized, .database(JournalService.migrations)) struct StandingLineTests {
     private let divided = DividedClass()

@@ -5,6 +5,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Timetables as lists and as other programs export them") struct TimetableExportTests {
     private func read(_ text: String) throws -> FileTimetable { try FileTimetable(Data(text.utf8)) }

@@ -12,6 +12,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 private let root = Repository.root
 

@@ -6,6 +6,7 @@ import Support
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("A school's cached timetable", .serialized, .database(JournalService.migrations)) struct TimetableSnapshotTests {
     private let divided = DividedClass()

@@ -11,6 +11,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 private func day(_ text: String) throws -> Day { try #require(Day(text)) }
 

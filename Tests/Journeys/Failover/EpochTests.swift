@@ -11,6 +11,7 @@ import Testing
 @testable import Canteen
 @testable import Identity
 @testable import Journal
+@testable import JournalSupplementary
 @testable import Ledger
 @testable import Messaging
 @testable import Notifier

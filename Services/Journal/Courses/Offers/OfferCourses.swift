@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import HTTPTypes
+import JournalCore
 import Kernel
 import Messaging
 import Postgres

@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import JournalCore
 import Kernel
 import Logging
 import Messaging
@@ -154,14 +155,21 @@ struct SettleCourses {
 }
 
 /// Settles courses every minute, because pupils are shown exact deadlines for offered seats and for sign-up.
-struct CourseRound: RepeatedWork {
-    static let name = "courses"
+package struct CourseRound: RepeatedWork {
+    package static let name = "courses"
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(60)
+    package let logger: Logger
+    package var pause = Duration.seconds(60)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(60)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// Settles the courses of every school that is due, and returns how many sign-up lists have changed.
     @discardableResult

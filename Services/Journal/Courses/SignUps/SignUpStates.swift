@@ -1,12 +1,13 @@
 import Directory
 import Events
 import Foundation
+import JournalCore
 import Kernel
 import Messaging
 import Postgres
 
 /// Builds and publishes `CourseSignUpChanged` events.
-enum SignUpStates {
+package enum SignUpStates {
     /// A sign-up with the school and title of its course.
     private struct StoredSignUp: Record {
         let id: UUID
@@ -49,7 +50,7 @@ enum SignUpStates {
     }
 
     /// The events of all sign-ups, paged by identifier, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CourseSignUpChanged] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CourseSignUpChanged] {
         try states("where \(after)::uuid is null or s.id > \(after)::uuid order by s.id limit \(limit)", in: transaction)
     }
 

@@ -4,9 +4,9 @@ import Kernel
 import Web
 
 /// The fields of a note of absence.
-struct AbsenceInputs: Inputs {
+package struct AbsenceInputs: Inputs {
     /// How long an absence may last, in days.
-    static let longest = 90
+    package static let longest = 90
     /// The note that is being corrected.
     static let note = Input.identifier("note").optional
     /// The only field of the form once the absence has begun.

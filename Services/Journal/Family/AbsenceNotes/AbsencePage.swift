@@ -156,11 +156,17 @@ extension AbsencePage {
 }
 
 /// The form of an absence note. Its defaults say «ill, today», so that one press sends the usual note.
-struct AbsenceFields: Encodable, Sendable, Equatable {
-    struct Pick: Encodable, Sendable, Equatable {
+package struct AbsenceFields: Encodable, Sendable, Equatable {
+    package struct Pick: Encodable, Sendable, Equatable {
         let value: String
         let title: String
         let isChosen: Bool
+
+        package init(value: String, title: String, isChosen: Bool) {
+            self.value = value
+            self.title = title
+            self.isChosen = isChosen
+        }
     }
 
     let heading: String

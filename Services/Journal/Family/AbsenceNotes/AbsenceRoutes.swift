@@ -5,8 +5,8 @@ import Postgres
 import Web
 
 /// The routes by which parents report a child's absence.
-enum AbsenceRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
+package enum AbsenceRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
         let forms = AbsenceForms(database: database, outbox: outbox)
         let child = RouteSubject.child(parameter: "child")
         book.get("/journal/absence", .seeAbsenceNotes, about: .oneself, inputs: OwnChild.query) {

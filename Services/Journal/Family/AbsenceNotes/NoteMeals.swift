@@ -8,14 +8,14 @@ import Web
 
 /// What a child's notes of absence did to his meals, as Canteen has decided it (BY-06).
 /// Only for readers who see his meals.
-struct NoteMeals: Sendable {
+package struct NoteMeals: Sendable {
     /// The deadlines for ordering meals from today on, sorted by day.
     private let cutOffs: [MealCutOff]
 
     /// For how many days ahead the ordering deadlines are read.
     private static let ahead = 14
 
-    static let hearing = Hearing(
+    package static let hearing = Hearing(
         queue: "journal.meals", [.each(MealsCancelled.self) { heard, tx, _ in try remember(heard, in: tx) }.withoutCatchingUp()])
 
     /// Stores on a note which meals Canteen has cancelled and which it was too late to cancel.

@@ -7,7 +7,7 @@ import Postgres
 
 /// A secret URL from which a user's calendar program reads a child's lessons.
 /// It works until the user revokes it, loses access to the child, or has all his sessions ended.
-struct CalendarLink: Sendable, Equatable {
+package struct CalendarLink: Sendable, Equatable {
     let id: UUID
     let createdAt: Date
     let readAt: Date?
@@ -48,7 +48,7 @@ struct CalendarLink: Sendable, Equatable {
             "delete from calendar_event where link_id in (select id from calendar_link where person_id = \(person) and ended)")
     }
 
-    static let hearing = Hearing(
+    package static let hearing = Hearing(
         queue: "journal.calendars", [.each(SignInsEnded.self, neverSkip: true) { heard, tx, _ in try end(after: heard.event, in: tx) }])
 
     /// Ends the person's earlier addresses and those made by the ended sessions, because an intruder may have made

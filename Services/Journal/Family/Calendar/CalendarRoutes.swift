@@ -7,9 +7,9 @@ import Postgres
 import Web
 
 /// The routes by which families create and revoke calendar links, and calendar programs read them (BY-16).
-enum CalendarRoutes {
+package enum CalendarRoutes {
     /// - Parameter publicAddress: `https://cabinet.example`.
-    static func add(to book: inout RouteBook, _ database: Database, publicAddress: String) {
+    package static func add(to book: inout RouteBook, _ database: Database, publicAddress: String) {
         let child = RouteSubject.child(parameter: "child")
         book.page("/journal/children/{child}/calendar", .readCalendar, about: child) { try await CalendarPage(for: $0, database) }
         book.post("/journal/children/{child}/calendar", .readCalendar, about: child) { visit in

@@ -6,11 +6,11 @@ import Postgres
 import Web
 
 /// The deadline for ordering and cancelling a day's meals, as Canteen publishes it (BY-16).
-struct MealCutOff: Sendable, Equatable {
+package struct MealCutOff: Sendable, Equatable {
     let day: Day
     let until: Date
 
-    static let hearing = Hearing(
+    package static let hearing = Hearing(
         queue: "journal.menus", [.each(MenuPublished.self) { heard, tx, _ in try remember(heard, in: tx) }.needing(revision: 2)])
 
     static func remember(_ heard: Received<MenuPublished>, in transaction: borrowing Transaction) throws {

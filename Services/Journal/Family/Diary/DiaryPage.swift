@@ -7,7 +7,7 @@ import Web
 
 /// The diary, a copy of the paper one: a week with its lessons, marks and what is due for each (JR-01 to JR-03), remarks for the parents
 /// alone (JR-15), comments (JR-16).
-struct DiaryPage: Page {
+package struct DiaryPage: Page {
     struct Mark: Encodable, Sendable, Equatable {
         /// Without a plus or a minus.
         let value: String
@@ -81,9 +81,9 @@ struct DiaryPage: Page {
         let by: String
     }
 
-    static let template = "diary/show"
-    let title: String
-    let section = "diary"
+    package static let template = "diary/show"
+    package let title: String
+    package let section = "diary"
     let name: String
     let className: String
     let accent: String
@@ -110,9 +110,9 @@ struct DiaryPage: Page {
 
 extension DiaryPage {
     /// Any day of the week that is shown.
-    static let week = Input.day("week")
+    package static let week = Input.day("week")
 
-    init(for visit: Visit, _ database: Database) async throws {
+    package init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
         let monday = (visit.query(Self.week) ?? today).monday

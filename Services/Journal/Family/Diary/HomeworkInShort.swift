@@ -7,13 +7,13 @@ import Web
 
 /// What a pupil has to do for one day, with files and with what he has ticked off: a fragment of the family's home
 /// page.
-struct HomeworkInShort: Encodable, Sendable {
+package struct HomeworkInShort: Encodable, Sendable {
     /// The day whose homework is shown; the next school day by default.
     private static let day = Input.day("day")
 
     let tasks: [DiaryPage.Task]
 
-    static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         book.get("/journal/children/{child}/homework-in-short", .seeDiary, about: .child(parameter: "child"), inputs: day) { visit in
             let short = try await database.read(keepingPlans: true) { try HomeworkInShort(for: visit, in: $0) }
             let text = short.tasks.isEmpty ? nil : pages.render(short, template: "diary/short", language: visit.language)

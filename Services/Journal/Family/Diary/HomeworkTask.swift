@@ -60,18 +60,20 @@ extension DiaryPage {
 }
 
 /// A pupil ticks off what he has done; nobody does it for him. The form names the new state, so it is idempotent.
-struct TickHomework {
-    struct Fields: Inputs {
+package struct TickHomework {
+    package struct Fields: Inputs {
         let isDone = Input.choice("done", among: [("1", true, nil), ("0", false, nil)]).or(true)
         /// The diary's week, to which the response redirects.
         let week = DiaryPage.week.optional
         let place = Input.choice("place", among: [("day", "day", nil), ("next", "next", nil)]).optional
     }
 
-    static let inputs = Fields()
+    package static let inputs = Fields()
     let database: Database
 
-    func answer(_ visit: Visit) async throws -> Answer {
+    package init(database: Database) { self.database = database }
+
+    package func answer(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let lesson = try visit.uuid("lesson")
         guard visit.viewer.isPupil, visit.viewer.personID == child else { throw Problem.notFound }

@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 /// Today's lessons at a terminal (AC-15): when, what, where; no name of a pupil or a teacher, no mark (ID-33).
-struct KioskTodayPage: Page {
+package struct KioskTodayPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
         let time: String
@@ -14,9 +14,9 @@ struct KioskTodayPage: Page {
         let isNow: Bool
     }
 
-    static let template = "kiosk/today"
-    let title: String
-    let section = "kiosk-today"
+    package static let template = "kiosk/today"
+    package let title: String
+    package let section = "kiosk-today"
     let day: String
     /// What rings today alone.
     let short: String?
@@ -25,7 +25,7 @@ struct KioskTodayPage: Page {
     let afterLessons: [Row]
     let noLessons: StateBlock?
 
-    init(for visit: Visit, _ guest: KioskGuest, _ database: Database) async throws {
+    package init(for visit: Visit, _ guest: KioskGuest, _ database: Database) async throws {
         let today = visit.today
         let (found, clubs) = try await database.read { tx -> ((SchoolTimetable, [SchoolTimetable.Slot], UUID)?, OwnClubs) in
             guard let child = try Directory.child(guest.pupil, in: tx) else { throw Problem.notFound }

@@ -81,13 +81,19 @@ struct CountStandings {
 
 /// The scheduled job that ranks pupils across schools.
 /// It runs only a few times a day: nobody waits for it, and it reads all marks of a term.
-struct StandingRound: RepeatedWork {
-    static let name = "places among schools"
+package struct StandingRound: RepeatedWork {
+    package static let name = "places among schools"
     let database: Database
-    let logger: Logger
-    var pause = Duration.seconds(4 * 3600)
+    package let logger: Logger
+    package var pause = Duration.seconds(4 * 3600)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, logger: Logger, pause: Duration = Duration.seconds(4 * 3600)) {
+        self.database = database
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: the number of pupils whose marks were counted.
     @discardableResult

@@ -5,8 +5,8 @@ import Postgres
 import Web
 
 /// The routes of a child's term statistics: the full page, and a fragment for the family's home page (JR-19).
-enum StatisticsRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
+package enum StatisticsRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         let recent = RecentStandings()
         book.page("/journal/children/{child}/statistics", .seeMarks, about: .child(parameter: "child")) {
             try await StatisticsPage(for: $0, database, recent)

@@ -7,7 +7,7 @@ import Postgres
 import Web
 
 /// Handles the forms by which a teacher sets and withdraws homework with files, or for some pupils only.
-struct HomeworkForms {
+package struct HomeworkForms {
     struct Fields: Inputs {
         let text = Input.text("text", .tr("What is to be done"), maximumLength: ExtraHomework.longest)
         let due = Input.day("due", .tr("Due on"), hint: .tr("Empty: for the next lesson.")).explained(LessonInputs.dueError).optional
@@ -24,7 +24,7 @@ struct HomeworkForms {
     /// How many days after its lesson a task may be due.
     private static let farthest = 60
 
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = HomeworkForms(database: database, outbox: outbox)
         let places: [(path: String, about: RouteSubject)] = [
             ("/journal/classes/{class}/lessons/{day}/{number}", .schoolClass(parameter: "class")),

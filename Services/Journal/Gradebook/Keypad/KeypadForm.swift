@@ -8,11 +8,11 @@ import Web
 
 /// The routes of a lesson's keypad.
 /// A browser is led back to the page; `keypad.js` and other programs get the lesson as it is now.
-struct KeypadForm {
+package struct KeypadForm {
     let database: Database
     let outbox: Outbox
 
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let form = KeypadForm(database: database, outbox: outbox)
         let places: [(path: String, about: RouteSubject)] = [
             ("/journal/classes/{class}/lessons/{day}/{number}/keypad", .schoolClass(parameter: "class")),

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 
 /// What one press on the keypad did to one cell.
-struct LessonPress: Sendable {
+package struct LessonPress: Sendable {
     let step: Int
     let id: UUID
     let token: UUID
@@ -81,7 +81,7 @@ struct LessonPress: Sendable {
         try tx.execute("update lesson_press set undone = true where lesson_id = \(lesson) and step = \(step)")
     }
 
-    static func sweep(at now: Date, in tx: borrowing Transaction) throws {
+    package static func sweep(at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("delete from lesson_press where pressed_at < \(now - life)")
     }
 }

@@ -7,10 +7,15 @@ import Postgres
 import Web
 
 /// Writing, correcting and taking back remarks and comments.
-struct RemarkForm {
-    static let inputs = RemarkInputs()
+package struct RemarkForm {
+    package static let inputs = RemarkInputs()
     let database: Database
     let outbox: Outbox
+
+    package init(database: Database, outbox: Outbox) {
+        self.database = database
+        self.outbox = outbox
+    }
 
     /// The outcome of a form, which the next page reports.
     enum Done: String, CaseIterable {
@@ -47,7 +52,7 @@ struct RemarkForm {
         return (slot.key(in: schoolClass, on: day), slot)
     }
 
-    func write(_ visit: Visit) async throws -> Answer {
+    package func write(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let inputs = Self.inputs
         let reader = try await visit.formReader()
@@ -83,7 +88,7 @@ struct RemarkForm {
         }
     }
 
-    func correct(_ visit: Visit) async throws -> Answer {
+    package func correct(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let id = try visit.uuid("remark")
         let reader = try await visit.formReader()
@@ -96,7 +101,7 @@ struct RemarkForm {
         return Self.back(child, reader[Self.inputs.lesson], .corrected)
     }
 
-    func withdraw(_ visit: Visit) async throws -> Answer {
+    package func withdraw(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         try await change(try visit.uuid("remark"), of: child, to: nil, visit)
         return Self.back(child, visit.query(Self.inputs.lesson), .withdrawn)

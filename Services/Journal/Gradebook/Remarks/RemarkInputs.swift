@@ -2,14 +2,14 @@ import Foundation
 import Web
 
 /// The fields of a remark or a comment.
-struct RemarkInputs: Inputs {
+package struct RemarkInputs: Inputs {
     enum Readers: String, CaseIterable {
         case parents, both
     }
 
-    let text = Input.text("text", .tr("Text"), maximumLength: Remark.longest)
+    package let text = Input.text("text", .tr("Text"), maximumLength: Remark.longest)
     /// The lesson from whose page the teacher came: `2026-11-20/3`.
-    let lesson = Input.line("lesson", maximumLength: 20).optional
+    package let lesson = Input.line("lesson", maximumLength: 20).optional
     /// The form's idempotency token: sending the form twice creates one remark.
     let token = Input.identifier("id").optional
     /// The ID of the remark that this form created earlier, when the new text is to replace it.

@@ -8,7 +8,7 @@ import Postgres
 import Web
 
 /// The page with the recent remarks and comments about one pupil, and a form to write or correct one.
-struct RemarkPage: Page {
+package struct RemarkPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let day: String
         let text: String
@@ -35,9 +35,9 @@ struct RemarkPage: Page {
         let isCorrectable: Bool
     }
 
-    static let template = "remarks/show"
-    let title: String
-    let section = "gradebook"
+    package static let template = "remarks/show"
+    package let title: String
+    package let section = "gradebook"
     let name: String
     let accent: String
     let address: String
@@ -59,18 +59,18 @@ struct RemarkPage: Page {
 }
 
 extension RemarkPage {
-    struct Query: Inputs {
+    package struct Query: Inputs {
         let corrected = Input.identifier("correct")
         let lesson = RemarkForm.inputs.lesson
         let done = Input.choice("done", of: RemarkForm.Done.allCases)
     }
 
-    static let query = Query()
+    package static let query = Query()
 
     /// - Parameters:
     ///   - corrected: the remark whose text is in the form.
     ///   - before: what the same form had written before.
-    init(
+    package init(
         for visit: Visit, _ database: Database, typed: Form? = nil, errors: FieldErrors? = nil, corrected: UUID? = nil,
         before: Remark? = nil
     ) async throws {

@@ -7,8 +7,8 @@ import Postgres
 
 /// Stores the order lines that Identity publishes.
 /// A line may arrive before its pupil or class, and its versions in any order.
-enum WhenOrderChanges {
-    static let hearing = Hearing(
+package enum WhenOrderChanges {
+    package static let hearing = Hearing(
         queue: "journal.orders",
         [
             .batch(PupilOrderChanged.self, endUnnamed: { try endUnnamed(in: $0, $1) }) { received, tx, _ in try remember(received, in: tx) }
@@ -58,7 +58,7 @@ enum WhenOrderChanges {
     }
 
     /// Records that a pupil was erased, so that an order line still in transit is stored without his personal details.
-    static func noteErased(_ person: UUID, in tx: borrowing Transaction) throws {
+    package static func noteErased(_ person: UUID, in tx: borrowing Transaction) throws {
         guard try Directory.child(person, in: tx) != nil else { return }
         try tx.execute("insert into erased_pupil (person_id) values (\(person)) on conflict do nothing")
     }

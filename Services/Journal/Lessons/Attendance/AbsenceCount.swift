@@ -5,15 +5,15 @@ import Kernel
 import Postgres
 
 /// How much a pupil has missed: days and lessons, each in total and through illness; late lessons apart (AB-4).
-struct AbsenceCount: Sendable, Equatable {
-    var days = 0
-    var illDays = 0
-    var lessons = 0
-    var illLessons = 0
-    var withoutReason = 0
+package struct AbsenceCount: Sendable, Equatable {
+    package var days = 0
+    package var illDays = 0
+    package var lessons = 0
+    package var illLessons = 0
+    package var withoutReason = 0
     /// Missed lessons that have no reason yet.
-    var open = 0
-    var late = 0
+    package var open = 0
+    package var late = 0
 
     /// The number of lessons missed for a valid reason, illness included.
     var excused: Int { lessons - withoutReason - open }
@@ -27,7 +27,7 @@ struct AbsenceCount: Sendable, Equatable {
         let reason: AbsenceReason?
     }
 
-    init() {}
+    package init() {}
 
     /// - Parameter held: the numbers of all lessons that a class had on a day.
     /// A day is missed only with every one of them (AB-3).
@@ -46,7 +46,7 @@ struct AbsenceCount: Sendable, Equatable {
         }
     }
 
-    static func + (left: AbsenceCount, right: AbsenceCount) -> AbsenceCount {
+    package static func + (left: AbsenceCount, right: AbsenceCount) -> AbsenceCount {
         var sum = left
         sum.days += right.days
         sum.illDays += right.illDays
@@ -63,7 +63,7 @@ extension AbsenceCount {
     /// Returns what each of several pupils missed at a school between two days.
     ///
     /// - Parameter lastDays: for a pupil whose absences count only until a day before `to`, that day.
-    static func of(
+    package static func of(
         _ people: [UUID], school: UUID, from: Day, to: Day, lastDays: [UUID: Day] = [:], in transaction: borrowing Transaction
     ) throws -> [UUID: AbsenceCount] {
         guard from <= to else { return [:] }

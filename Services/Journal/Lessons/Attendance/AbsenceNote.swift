@@ -5,17 +5,17 @@ import Messaging
 import Postgres
 
 /// A parent's note: a child will not be there (JR-17).
-struct AbsenceNote: Sendable, Equatable {
-    let id: UUID
-    let schoolID: UUID
-    let classID: UUID
-    let personID: UUID
-    var term: AbsenceTerm
-    var reason: AbsenceNoteReason
+package struct AbsenceNote: Sendable, Equatable {
+    package let id: UUID
+    package let schoolID: UUID
+    package let classID: UUID
+    package let personID: UUID
+    package var term: AbsenceTerm
+    package var reason: AbsenceNoteReason
     /// The parent's own text. It is never published; at the school only staff who may read this child's notes see it.
-    var words: String?
+    package var words: String?
     var writtenBy: UUID
-    var writtenAt: Date
+    package var writtenAt: Date
     /// The class teacher who confirmed it.
     var confirmedBy: UUID?
     var confirmedAt: Date?
@@ -31,13 +31,13 @@ struct AbsenceNote: Sendable, Equatable {
     /// The maximum length of ``words``, in characters.
     static let longest = 500
 
-    var state: AbsenceNoteState { isWithdrawn ? .withdrawn : confirmedBy == nil ? .sent : .confirmed }
+    package var state: AbsenceNoteState { isWithdrawn ? .withdrawn : confirmedBy == nil ? .sent : .confirmed }
 
     /// The reason that the note gives a missed lesson in the register.
     var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
 
     /// The event that publishes the note, without the parent's words.
-    func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
+    package func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
         AbsenceNoteChanged(
             noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from, until: term.until,
             firstLesson: term.firstLesson, lastLesson: term.lastLesson,
@@ -50,7 +50,7 @@ struct AbsenceNote: Sendable, Equatable {
 // MARK: - Reading
 
 extension AbsenceNote: Record {
-    init(row: DatabaseRow) throws {
+    package init(row: DatabaseRow) throws {
         let term = try AbsenceTerm(
             from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
         try self.init(
@@ -67,7 +67,7 @@ extension AbsenceNote: Record {
         from absence_note
         """
 
-    static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
+    package static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
         try transaction.records(
             "\(columns) where \(condition)", as: AbsenceNote.self)
     }
@@ -121,14 +121,20 @@ extension AbsenceNote {
 }
 
 /// What a parent, or for him the class teacher, writes into a note.
-struct AbsenceText: Sendable, Equatable {
+package struct AbsenceText: Sendable, Equatable {
     let term: AbsenceTerm
     let reason: AbsenceNoteReason
     let words: String?
+
+    package init(term: AbsenceTerm, reason: AbsenceNoteReason, words: String?) {
+        self.term = term
+        self.reason = reason
+        self.words = words
+    }
 }
 
 /// A parent tells the school of an absence.
-struct SendAbsenceNote {
+package struct SendAbsenceNote {
     let id: UUID
     let child: UUID
     let schoolClass: UUID
@@ -137,8 +143,17 @@ struct SendAbsenceNote {
     /// Whether the note is confirmed at once, because the class teacher writes it himself.
     var isConfirmed = false
 
+    package init(id: UUID, child: UUID, schoolClass: UUID, text: AbsenceText, by: UUID, isConfirmed: Bool = false) {
+        self.id = id
+        self.child = child
+        self.schoolClass = schoolClass
+        self.text = text
+        self.by = by
+        self.isConfirmed = isConfirmed
+    }
+
     /// - Returns: whether a note was created; false if one already covers the absence, even the other parent's.
-    func run(_ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Bool {
+    package func run(_ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Bool {
         // One note of a child after the other: both parents may press at once.
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\(child.text), 2))")
         if let same = try AbsenceNote.saying(text.term, of: child, in: transaction) {
@@ -182,7 +197,8 @@ extension AbsenceNote {
     }
 
     /// Confirms the note as the class teacher (JR-18), and gives its reason to the absences already recorded.
-    func confirm(by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    package func confirm(by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws
+    {
         guard !isWithdrawn, confirmedBy == nil else { return }
         var changed = self
         (changed.confirmedBy, changed.confirmedAt) = (by, now)

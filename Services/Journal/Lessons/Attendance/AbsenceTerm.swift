@@ -2,16 +2,16 @@ import Foundation
 import Kernel
 
 /// Which lessons somebody misses: whole days, or a part of a single one.
-struct AbsenceTerm: Sendable, Hashable {
+package struct AbsenceTerm: Sendable, Hashable {
     let from: Day
     /// The last day, included.
-    let until: Day
+    package let until: Day
     /// The first lesson missed, in an absence of a single day; nil means from the morning.
     let firstLesson: Int?
     /// The last lesson missed, in an absence of a single day; nil means to the end of the day.
     let lastLesson: Int?
 
-    init(from: Day, until: Day, firstLesson: Int? = nil, lastLesson: Int? = nil) {
+    package init(from: Day, until: Day, firstLesson: Int? = nil, lastLesson: Int? = nil) {
         self.from = from
         self.until = until
         self.firstLesson = firstLesson

@@ -4,9 +4,9 @@ import Kernel
 import Web
 
 /// The localized texts that describe absence notes.
-enum AbsenceWords {
+package enum AbsenceWords {
     /// Returns the time of an absence in words: «сегодня», «завтра, с 3-го урока», «21–23 декабря».
-    static func term(_ term: AbsenceTerm, _ visit: Visit) -> String {
+    package static func term(_ term: AbsenceTerm, _ visit: Visit) -> String {
         guard term.from == term.until else { return visit.format.days(term.from, term.until) }
         let day =
             switch visit.today.days(until: term.from) {
@@ -23,7 +23,7 @@ enum AbsenceWords {
         }
     }
 
-    static func reason(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
+    package static func reason(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
         switch reason {
         case .illness: visit.tr("ill")
         case .doctor: visit.tr("at the doctor's")
@@ -40,7 +40,7 @@ enum AbsenceWords {
     }
 
     /// «отсутствуют 3 ученика, причина неизвестна: 1»; nil if nobody is absent.
-    static func count(_ today: ClassToday, _ visit: Visit) -> String? {
+    package static func count(_ today: ClassToday, _ visit: Visit) -> String? {
         let (all, unexplained) = today.absent(at: visit.zone.timeOfDay(of: visit.now))
         guard all > 0 else { return nil }
         let words = visit.trn(all, "%d pupil is absent", "%d pupils are absent")

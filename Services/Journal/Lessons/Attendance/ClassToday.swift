@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 
 /// A class on one day: every pupil with what is known of him.
-struct ClassToday: Sendable {
+package struct ClassToday: Sendable {
     let classID: UUID
-    let pupils: [(child: ChildRecord, day: PupilDay)]
+    package let pupils: [(child: ChildRecord, day: PupilDay)]
     /// The absence notes for this day and later that are not yet confirmed.
-    let waiting: [AbsenceNote]
-    let timetable: SchoolTimetable
+    package let waiting: [AbsenceNote]
+    package let timetable: SchoolTimetable
 
     /// How far notes of coming days are shown, in days.
     private static let ahead = 180
@@ -23,13 +23,16 @@ struct ClassToday: Sendable {
         return (unexplained + places.count { $0 == .excused }, unexplained)
     }
 
-    static func of(_ record: ClassRecord, on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws -> ClassToday {
+    package static func of(_ record: ClassRecord, on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws
+        -> ClassToday
+    {
         let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.id, in: transaction)
         return try Facts([record.id: timetable], on: day, zone, in: transaction).today(of: record.id, timetable)
     }
 
     /// Returns the day of each class, in the given order, with no more SQL statements than one class takes.
-    static func of(_ records: [ClassRecord], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws -> [ClassToday]
+    package static func of(_ records: [ClassRecord], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws
+        -> [ClassToday]
     {
         guard !records.isEmpty else { return [] }
         let snapshots = try TimetableSnapshot.of(schools: Set(records.map(\.schoolID)), in: transaction)

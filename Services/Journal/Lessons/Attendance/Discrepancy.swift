@@ -4,12 +4,12 @@ import Kernel
 
 /// A contradiction between the gate, the register and the parents' notes in a pupil's day (BY-08).
 /// A pupil has at most one at a time: the one that can be resolved first.
-struct Discrepancy: Sendable, Equatable {
-    let kind: DiscrepancyKind
+package struct Discrepancy: Sendable, Equatable {
+    package let kind: DiscrepancyKind
     /// The numbers of the lessons concerned; empty when the pupil did not come at all.
-    let lessons: [Int]
+    package let lessons: [Int]
     /// When the pupil entered or left the school.
-    var passedAt: TimeOfDay?
+    package var passedAt: TimeOfDay?
 }
 
 extension PupilDay {
@@ -24,7 +24,7 @@ extension PupilDay {
     /// | went out, lessons are left | nobody has released him | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
     /// | nobody came in with his card | nothing is written, no note, the first lesson runs | `absentWithoutReason` |
-    func discrepancy(at time: TimeOfDay) -> Discrepancy? {
+    package func discrepancy(at time: TimeOfDay) -> Discrepancy? {
         let passages = passages.filter { $0.time <= time }
         let begun = lessons.filter { $0.starts <= time }
         // Who is at an olympiad in the school's own hall is absent for a good reason.

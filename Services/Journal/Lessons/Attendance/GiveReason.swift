@@ -7,7 +7,7 @@ import Postgres
 /// Sets the reason for all of a pupil's absences within some days (AB-1, AB-2).
 ///
 /// Only lessons that he missed are touched: a reason makes nobody absent.
-struct GiveReason {
+package struct GiveReason {
     let person: UUID
     let term: AbsenceTerm
     let reason: AbsenceReason
@@ -16,9 +16,17 @@ struct GiveReason {
     /// The confirmed note from which the reason comes.
     var note: UUID?
 
+    package init(person: UUID, term: AbsenceTerm, reason: AbsenceReason, replaces: Bool, note: UUID? = nil) {
+        self.person = person
+        self.term = term
+        self.reason = reason
+        self.replaces = replaces
+        self.note = note
+    }
+
     /// - Returns: how many lessons were changed.
     @discardableResult
-    func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    package func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let lessons: SQL = """
             lesson.day between \(term.from) and \(term.until)
                 and (\(term.firstLesson)::bigint is null or lesson.number >= \(term.firstLesson))

@@ -3,26 +3,26 @@ import Foundation
 import Kernel
 
 /// A pupil's day at school, as the gate, the register and the parents tell it.
-struct PupilDay: Sendable {
+package struct PupilDay: Sendable {
     struct Passage: Sendable, Equatable {
         let time: TimeOfDay
         let isEntering: Bool
     }
 
-    struct Lesson: Sendable, Equatable {
-        let number: Int
+    package struct Lesson: Sendable, Equatable {
+        package let number: Int
         let starts: TimeOfDay
         let ends: TimeOfDay
         /// What the register says; nil as long as nobody has written the lesson down.
         let state: AttendanceState?
-        let reason: AbsenceReason?
+        package let reason: AbsenceReason?
 
         /// Whether the pupil was absent; nil until the lesson is recorded.
-        var isMissed: Bool? { state.map { $0 == .absent || $0 == .excused } }
+        package var isMissed: Bool? { state.map { $0 == .absent || $0 == .excused } }
     }
 
     /// A pupil's whereabouts at some time of the day.
-    enum Place: Sendable, Equatable {
+    package enum Place: Sendable, Equatable {
         /// At school; since when, if the gate saw him come.
         case here(since: TimeOfDay?)
         /// Went out and has not come back.
@@ -38,9 +38,9 @@ struct PupilDay: Sendable {
     /// The pupil's entries and exits at the gate, in time order.
     let passages: [Passage]
     /// The pupil's lessons of the day, in order.
-    let lessons: [Lesson]
+    package let lessons: [Lesson]
     /// The notes for this day that are not withdrawn.
-    let notes: [AbsenceNote]
+    package let notes: [AbsenceNote]
     let day: Day
     /// Whether anybody has passed the school's gate today: only then does it mean something that somebody has not.
     let isGateInUse: Bool
@@ -52,7 +52,7 @@ struct PupilDay: Sendable {
     func isExplained(_ lesson: Lesson) -> Bool { lesson.state == .excused || lesson.reason != nil || note(for: lesson.number) != nil }
 
     /// Returns the pupil's whereabouts at a time, by the latest gate passage or recorded lesson, or else by a note.
-    func place(at time: TimeOfDay) -> Place {
+    package func place(at time: TimeOfDay) -> Place {
         let passage = passages.last { $0.time <= time }
         let written = lessons.last { $0.starts <= time && $0.state != nil }
         if let written, passage.map({ $0.time <= written.starts }) ?? true {

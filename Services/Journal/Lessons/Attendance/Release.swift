@@ -6,27 +6,27 @@ import Postgres
 ///
 /// It is not stored in lessons: «осв» is shown wherever a teacher has typed nothing else, counts as no absence, and
 /// disappears when the release is deleted.
-struct Release: Sendable, Equatable, Identifiable {
+package struct Release: Sendable, Equatable, Identifiable {
     /// The sign of a release in the register and in the diary.
     static let sign = "осв"
 
-    let id: UUID
-    let personID: UUID
-    let subject: String
-    let from: Day
+    package let id: UUID
+    package let personID: UUID
+    package let subject: String
+    package let from: Day
     /// The last day, included.
-    let until: Day
+    package let until: Day
 }
 
 /// The releases of some pupils within some days.
-struct Releases: Sendable {
-    let all: [Release]
+package struct Releases: Sendable {
+    package let all: [Release]
 
     static let none = Releases(all: [])
 
     private init(all: [Release]) { self.all = all }
 
-    init(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws {
+    package init(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws {
         all = try transaction.records(
             """
             select id, person_id, subject, from_on, until_on from lesson_release

@@ -6,14 +6,21 @@ import Messaging
 import Postgres
 
 /// Resolves a discrepancy in a pupil's day, on one press by the class teacher (BY-08).
-struct SettleDiscrepancy {
+package struct SettleDiscrepancy {
     let child: UUID
     let schoolClass: ClassRecord
     let zone: SchoolZone
     let by: UUID
 
+    package init(child: UUID, schoolClass: ClassRecord, zone: SchoolZone, by: UUID) {
+        self.child = child
+        self.schoolClass = schoolClass
+        self.zone = zone
+        self.by = by
+    }
+
     /// Resolves the discrepancy that the pupil has at this moment; does nothing if he has none.
-    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let day = zone.day(of: now)
         let today = try ClassToday.of(schoolClass, on: day, zone, in: transaction)
         let time = zone.timeOfDay(of: now)

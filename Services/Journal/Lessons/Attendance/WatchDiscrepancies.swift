@@ -116,14 +116,21 @@ struct WatchDiscrepancies {
 }
 
 /// Looks for discrepancies in every class, every five minutes of a school day.
-struct DiscrepancyRound: RepeatedWork {
-    static let name = "gate and register"
+package struct DiscrepancyRound: RepeatedWork {
+    package static let name = "gate and register"
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(300)
+    package let logger: Logger
+    package var pause = Duration.seconds(300)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(300)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: how many events were published.
     @discardableResult

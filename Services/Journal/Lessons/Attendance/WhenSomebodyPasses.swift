@@ -6,11 +6,11 @@ import Messaging
 import Postgres
 
 /// Stores pupils' entries and exits at the gate, which the class teacher sees beside the register.
-enum WhenSomebodyPasses {
+package enum WhenSomebodyPasses {
     /// How long passages are kept, in days.
     static let kept = 14
 
-    static let hearing = Hearing(
+    package static let hearing = Hearing(
         queue: "journal.passages", prefetch: 400, batch: 100,
         [
             .batch(PassageRecorded.self) { received, tx, _ in

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 
 /// A school's rules for turning a pupil's average into a proposed final mark (FM-1 to FM-7).
-struct AssessmentRules: Sendable, Equatable {
+package struct AssessmentRules: Sendable, Equatable {
     /// The lowest average, in hundredths, that gives a 5; `four` and `three` are the thresholds for a 4 and a 3.
     var five = 450
     var four = 350
@@ -24,7 +24,7 @@ struct AssessmentRules: Sendable, Equatable {
     var resultsBefore: Int?
     var resultsAfter: Int?
     /// Whether there is a mark below 2.
-    var givesOnes = false
+    package var givesOnes = false
 
     /// Which of several attempts counts; all of them stay visible (MK-6).
     enum Retakes: String, CaseIterable, Sendable {
@@ -34,9 +34,9 @@ struct AssessmentRules: Sendable, Equatable {
     static let notAssessed = "н/а"
 
     /// Whether the school's scale allows a mark. Marks given under earlier rules stay valid.
-    func gives(_ mark: String) -> Bool { givesOnes || MarkValue.plain(mark) != "1" }
+    package func gives(_ mark: String) -> Bool { givesOnes || MarkValue.plain(mark) != "1" }
 
-    static func of(school: UUID, in transaction: borrowing Transaction) throws -> AssessmentRules {
+    package static func of(school: UUID, in transaction: borrowing Transaction) throws -> AssessmentRules {
         try transaction.record(
             """
             select five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour, lesson_days, results_before, results_after,

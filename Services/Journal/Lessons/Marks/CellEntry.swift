@@ -9,7 +9,7 @@ import Kernel
 /// `зач` passed · `17/20` points, which make a mark · `+` `±` `−` homework without a mark (MK-8) ·
 /// `н 4` was not there and wrote it later (MK-3). A word typed with the wrong keyboard or in Latin letters that look the same is understood
 /// (``RussianTyping``).
-struct CellEntry: Sendable, Equatable {
+package struct CellEntry: Sendable, Equatable {
     let marks: CellMarks?
     let owed: OwedMark?
     let comment: String?
@@ -21,7 +21,7 @@ struct CellEntry: Sendable, Equatable {
     /// The marks as they are typed.
     var mark: String? { marks?.text }
 
-    static let empty = CellEntry(mark: nil, comment: nil, attendance: .present, lateMinutes: nil)
+    package static let empty = CellEntry(mark: nil, comment: nil, attendance: .present, lateMinutes: nil)
 
     enum Refused: Error, Equatable {
         case notUnderstood(String)
@@ -35,7 +35,7 @@ struct CellEntry: Sendable, Equatable {
     /// The longest comment beside a mark, in characters.
     static let longestComment = 300
 
-    init(
+    package init(
         mark: String?, comment: String?, attendance: AttendanceState, lateMinutes: Int?, reason: AbsenceReason? = nil,
         owed: OwedMark? = nil
     ) {

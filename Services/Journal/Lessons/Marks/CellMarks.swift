@@ -4,7 +4,7 @@ import Web
 /// The marks of one pupil for one work: `4`, `4/3` for its two parts (MK-2), `2→4` where he has tried again (MK-6), and
 /// `4/2→4`.
 /// Each mark of five may have a plus or a minus: `4+/3-`.
-struct CellMarks: Sendable, Equatable {
+package struct CellMarks: Sendable, Equatable {
     /// The marks of each part of the work, as that part's attempts from first to last.
     let parts: [[String]]
 
@@ -24,7 +24,7 @@ struct CellMarks: Sendable, Equatable {
 
     /// Reads one mark as a teacher types it: `5` to `1` with an optional plus or minus, `зач` or `незач`.
     /// The caller checks whether the school gives a `1`.
-    static func value(_ text: String) -> String? {
+    package static func value(_ text: String) -> String? {
         func number(_ text: String) -> String? { text == "1" ? text : MarkValue(given: text)?.text }
         if let last = text.last, last == "+" || dashes.contains(last) {
             return number(String(text.dropLast())).map { $0 + (last == "+" ? "+" : "-") }
@@ -37,10 +37,12 @@ struct CellMarks: Sendable, Equatable {
 
     /// Returns a stored mark as it was typed, from the columns `value` and `shown`.
     /// An older release updates `value` alone, so a sign that belongs to another value is ignored.
-    static func shown(_ value: String, _ signed: String?) -> String { signed.flatMap { MarkValue.plain($0) == value ? $0 : nil } ?? value }
+    package static func shown(_ value: String, _ signed: String?) -> String {
+        signed.flatMap { MarkValue.plain($0) == value ? $0 : nil } ?? value
+    }
 
     /// Returns the mark before a correction as it was typed; nil if there was no correction.
-    static func shown(previous: String?, _ signed: String?) -> String? { previous.map { shown($0, signed) } }
+    package static func shown(previous: String?, _ signed: String?) -> String? { previous.map { shown($0, signed) } }
 
     /// Parses a word such as `4/2→4`; nil if it is not a valid combination of marks.
     init?(_ word: String) {
@@ -101,7 +103,7 @@ enum HomeworkState: String, CaseIterable, Sendable {
 
 /// A placeholder in a mark's cell. It is either «точка», a dot for a mark that the pupil still owes, with an optional
 /// due day (MK-4), or the state of homework that was checked without a mark.
-struct OwedMark: Sendable, Equatable {
+package struct OwedMark: Sendable, Equatable {
     let due: Day?
     /// The state of the checked homework; nil for an owed mark («точка»).
     var homework: HomeworkState?

@@ -113,7 +113,7 @@ struct LessonCells: Sendable, Equatable {
 }
 
 extension OwedMark: Record {
-    init(row: DatabaseRow) throws {
+    package init(row: DatabaseRow) throws {
         try self.init(due: row["due_on"], homework: row["homework", as: String?.self].flatMap(HomeworkState.init(rawValue:)))
     }
 }

@@ -4,15 +4,20 @@ import Postgres
 import Web
 
 /// A graded assignment in a lesson, such as «Контрольная № 2», with its weight (MK-1, MK-5).
-struct LessonWork: Sendable, Equatable {
+package struct LessonWork: Sendable, Equatable {
     /// The work's title; only the first work may have none, which means an answer in class.
     var title: String?
     /// The weight in tenths; 0 for what is shown and never counts.
     var tenths = 10
 
+    package init(title: String? = nil, tenths: Int = 10) {
+        self.title = title
+        self.tenths = tenths
+    }
+
     /// The place of the work that every lesson has.
-    static let first = 1
-    static let places = 1...6
+    package static let first = 1
+    package static let places = 1...6
 
     var kind: WorkKind? { title.flatMap { WorkKind(of: $0) } }
 
@@ -29,7 +34,7 @@ struct LessonWork: Sendable, Equatable {
     var kept: (weight: Int, tenths: Int?) { (max(1, weight), tenths > 0 && tenths % 10 == 0 ? nil : tenths) }
 
     /// The weight as it is typed: `3`, `1,5`.
-    var weightText: String { Language.russian.text(tenths: tenths) }
+    package var weightText: String { Language.russian.text(tenths: tenths) }
 
     /// A typed weight from 0 to 10 in steps of 0.1.
     static func tenths(_ text: String) -> Int? {
@@ -46,13 +51,13 @@ struct LessonWork: Sendable, Equatable {
 
 extension LessonWork {
     /// The SQL join that adds a mark's `further_work` row, for a query that has `mark` and `lesson`.
-    static let joined: SQL = """
+    package static let joined: SQL = """
         left join lateral (
             select title, tenths from further_work where mark.place > 1 and lesson_id = mark.lesson_id and place = mark.place offset 0
         ) further_work on true
         """
-    static let joinedTitle: SQL = "case when mark.place = 1 then lesson.work else further_work.title end"
-    static let joinedTenths: SQL = "coalesce(further_work.tenths, lesson.tenths, lesson.weight * 10)"
+    package static let joinedTitle: SQL = "case when mark.place = 1 then lesson.work else further_work.title end"
+    package static let joinedTenths: SQL = "coalesce(further_work.tenths, lesson.tenths, lesson.weight * 10)"
 
     /// The works of lessons that are written down, by lesson and place.
     static func all(of lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Int: LessonWork]] {
@@ -80,7 +85,7 @@ extension LessonWork {
 }
 
 /// The kind of a graded work, derived from its title. The raw value is the letter shown above the work's column.
-enum WorkKind: String, CaseIterable, Sendable {
+package enum WorkKind: String, CaseIterable, Sendable {
     case control = "К"
     case independent = "С"
     case laboratory = "Л"
@@ -98,7 +103,7 @@ enum WorkKind: String, CaseIterable, Sendable {
     /// A trial exam, by which a family sees whether the pupil is ready for the final examination (JR-19).
     case trial = "Э"
 
-    var title: String {
+    package var title: String {
         switch self {
         case .control: "Контрольная работа"
         case .independent: "Самостоятельная работа"
@@ -119,7 +124,7 @@ enum WorkKind: String, CaseIterable, Sendable {
     }
 
     /// The default weight of a work of this kind, in tenths.
-    var tenths: Int {
+    package var tenths: Int {
         switch self {
         case .control, .sample, .trial: 30
         case .answer, .homework, .paper: 10
@@ -136,7 +141,7 @@ enum WorkKind: String, CaseIterable, Sendable {
         ]
 
     /// Derives the kind from the beginning of a work's title; nil if no kind matches.
-    init?(of title: String) {
+    package init?(of title: String) {
         let name = title.lowercased()
         guard let found = Self.beginnings.first(where: { name.hasPrefix($0.text) }) else { return nil }
         self = found.kind

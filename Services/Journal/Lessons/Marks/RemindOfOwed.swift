@@ -6,15 +6,17 @@ import Postgres
 
 /// Reminds pupils and their parents of an owed mark, once, three days before it is due (MK-4).
 /// The reminder is a comment in the name of the teacher who noted the owed mark.
-struct RemindOfOwed {
+package struct RemindOfOwed {
     let school: UUID
+
+    package init(school: UUID) { self.school = school }
 
     /// How many days before the due day the reminder is sent.
     private static let ahead = 3
 
     /// - Returns: how many were reminded.
     @discardableResult
-    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let reminders = try transaction.records(
             """

@@ -1,10 +1,10 @@
 /// Points of a work, typed as `17/20`, and the mark that they make. The points stay beside it as its comment.
-struct WorkPoints: Sendable, Equatable {
+package struct WorkPoints: Sendable, Equatable {
     let reached: Int
     let maximum: Int
 
     /// The lowest percentage of points that gives a 5, a 4 and a 3.
-    static let steps = [(from: 86, mark: "5"), (from: 71, mark: "4"), (from: 51, mark: "3")]
+    package static let steps = [(from: 86, mark: "5"), (from: 71, mark: "4"), (from: 51, mark: "3")]
 
     static func mark(_ reached: Int, of maximum: Int) -> String { steps.first { reached * 100 >= $0.from * maximum }?.mark ?? "2" }
 

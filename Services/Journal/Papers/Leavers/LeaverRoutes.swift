@@ -7,10 +7,12 @@ import Postgres
 import Web
 
 /// A leaver's papers, for the school that he leaves and for his family.
-struct LeaverRoutes: Sendable {
+package struct LeaverRoutes: Sendable {
     let database: Database
 
-    func add(to book: inout RouteBook) {
+    package init(database: Database) { self.database = database }
+
+    package func add(to book: inout RouteBook) {
         // About the school, because staff reach no child who has left.
         let school = RouteSubject.school(parameter: "school")
         let child = RouteSubject.child(parameter: "child")

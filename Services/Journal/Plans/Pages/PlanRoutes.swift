@@ -4,10 +4,10 @@ import Postgres
 import Web
 
 /// The addresses of lesson plans. A whole class is a group too, so `{group}` names either.
-enum PlanRoutes {
+package enum PlanRoutes {
     static let upload = "/journal/groups/{group}/plan/new"
 
-    static func add(to book: inout RouteBook, _ database: Database) {
+    package static func add(to book: inout RouteBook, _ database: Database) {
         let forms = PlanForms(database: database)
         let group = RouteSubject.group(parameter: "group")
         let subject = PlannedBook.subject

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Files
 import Foundation
+import JournalCore
 import Kernel
 import Postgres
 import Web

@@ -1,6 +1,7 @@
 import Directory
 import Files
 import Foundation
+import JournalCore
 import Kernel
 import Postgres
 import Web
@@ -41,16 +42,16 @@ struct WaitingAchievement: Encodable, Sendable, Equatable {
 }
 
 /// The portfolios of a class: the achievements that wait for the class teacher, and each pupil's points.
-struct ClassPortfolioPage: Page {
+package struct ClassPortfolioPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let points: String
         let address: String
     }
 
-    static let template = "portfolio/class"
-    let title: String
-    let section = "class"
+    package static let template = "portfolio/class"
+    package let title: String
+    package let section = "class"
     let className: String
     let links: LinkRow
     let done: String?
@@ -109,7 +110,7 @@ extension ClassPortfolioPage {
     }
 
     /// How many achievements of a class wait for its teacher.
-    static func waiting(of pupils: [UUID], in transaction: borrowing Transaction) throws -> Int {
+    package static func waiting(of pupils: [UUID], in transaction: borrowing Transaction) throws -> Int {
         try Achievement.of(pupils, in: transaction).count(where: \.isWaiting)
     }
 }

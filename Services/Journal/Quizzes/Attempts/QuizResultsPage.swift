@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import JournalCore
 import Kernel
 import Postgres
 import Web

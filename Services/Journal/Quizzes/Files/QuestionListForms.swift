@@ -1,6 +1,7 @@
 import Files
 import Foundation
 import HTTPTypes
+import JournalCore
 import Kernel
 import Lists
 import Postgres

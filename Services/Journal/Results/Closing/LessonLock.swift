@@ -8,9 +8,9 @@ import Web
 ///
 /// In a closed period its teacher may not, and a correction needs a reason. If the school wants it, a lesson also
 /// closes automatically after some days.
-struct LessonLock: Sendable {
+package struct LessonLock: Sendable {
     /// The form field for the reason why marks of a closed period are corrected.
-    static let correction = Input.line(
+    package static let correction = Input.line(
         "reason", .tr("Why it is corrected"), maximumLength: ResultEntry.longestReason, hint: .tr("Families and the pupil read it.")
     ).ifEmpty(.tr("Families know these marks: say why they are corrected."))
 
@@ -20,7 +20,7 @@ struct LessonLock: Sendable {
     private let closedAfter: Int?
     private let isHead: Bool
 
-    init(_ visit: Visit, _ schoolClass: ClassRecord, _ calendar: SchoolCalendar, _ day: Day, in tx: borrowing Transaction) throws {
+    package init(_ visit: Visit, _ schoolClass: ClassRecord, _ calendar: SchoolCalendar, _ day: Day, in tx: borrowing Transaction) throws {
         let period = StudyPeriods(calendar, grade: schoolClass.name.grade, today: visit.today).period(on: day)
         let locks = try SchoolLocks(of: schoolClass.schoolID, years: [period.year], today: visit.today, in: tx)
         let rules = try AssessmentRules.of(school: schoolClass.schoolID, in: tx)
@@ -52,7 +52,7 @@ struct LessonLock: Sendable {
     var mayWrite: Bool { isHead || !period.isShut && closedAfter == nil }
 
     /// Returns the errors that refuse a form (a closed lesson, a missing or invalid reason); nil if it is accepted.
-    func refusal(_ form: Form, _ visit: Visit) -> FieldErrors? {
+    package func refusal(_ form: Form, _ visit: Visit) -> FieldErrors? {
         guard mayWrite else {
             return FieldErrors(["lesson": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
         }
@@ -86,7 +86,7 @@ struct LessonLock: Sendable {
         return errors.messages.isEmpty ? nil : errors
     }
 
-    func reason(_ form: Form) -> String? { FormReader(form, for: visit)[Self.correction] }
+    package func reason(_ form: Form) -> String? { FormReader(form, for: visit)[Self.correction] }
 
     func field(_ typed: Form?, _ errors: FieldErrors, _ visit: Visit) -> Field? {
         guard period.isCorrected || errors[Self.correction] != nil || typed.flatMap(reason) != nil, mayWrite else { return nil }

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 /// A teacher's request to plan a control work that the norms refuse. The deputy head allows or declines it (JR-12).
-struct ControlWorkRequest: Sendable {
+package struct ControlWorkRequest: Sendable {
     let schoolID: UUID
     let key: LessonKey
     let subject: String
@@ -71,7 +71,7 @@ struct ControlWorkRequest: Sendable {
         if count > 0 { try outbox.publish(events("id = \(id)", in: tx), in: tx) }
     }
 
-    static func events(_ condition: SQL, in tx: borrowing Transaction) throws -> [ControlWorkRequestChanged] {
+    package static func events(_ condition: SQL, in tx: borrowing Transaction) throws -> [ControlWorkRequestChanged] {
         try tx.records(
             """
             select id, version, school_id, class_id, group_id, asked_by, subject, day, is_allowed, answered_on, ended

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 /// A reminder to a teacher of what his gradebooks lack in a period; while it is active he gets no second one.
-struct GradebookReminder: Sendable, Equatable {
+package struct GradebookReminder: Sendable, Equatable {
     /// How many days a reminder stays active at most, from its period's end or its sending, whichever is later.
     private static let lastingDays = 30
     /// Seconds between recounts of a reminder, which notice other people's changes and the passing of time.
@@ -55,7 +55,7 @@ struct GradebookReminder: Sendable, Equatable {
             "insert into stale_reminder (reminder_id) select id from gradebook_reminder where school_id = \(school) and not ended")
     }
 
-    static func events(_ condition: SQL, in tx: borrowing Transaction) throws -> [GradebookReminderChanged] {
+    package static func events(_ condition: SQL, in tx: borrowing Transaction) throws -> [GradebookReminderChanged] {
         try tx.records(
             """
             select id, version, school_id, teacher_id, reminded_on, last_day, results, marks, topics, homework, ended

@@ -6,15 +6,17 @@ import Spreadsheet
 import Web
 
 /// «Контроль ведения журнала»: the report of gaps in gradebooks, by teacher or for one teacher's gradebooks.
-enum KeepingReport: SchoolReport {
-    static let key = "keeping"
-    static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
+package enum KeepingReport: SchoolReport {
+    package static let key = "keeping"
+    package static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
 
-    static func title(_ visit: Visit) -> String { visit.tr("How journals are kept") }
+    package static func title(_ visit: Visit) -> String { visit.tr("How journals are kept") }
 
-    static func purpose(_ visit: Visit) -> String { visit.tr("Lessons without topic or homework, few marks, late entries, marks not set") }
+    package static func purpose(_ visit: Visit) -> String {
+        visit.tr("Lessons without topic or homework, few marks, late entries, marks not set")
+    }
 
-    static func page(at address: ReportAddress) -> String? {
+    package static func page(at address: ReportAddress) -> String? {
         address.level == .own || address.filter.list != nil ? nil : self.address(address)
     }
 
@@ -29,7 +31,7 @@ enum KeepingReport: SchoolReport {
         return Routes.address("/journal/schools/{school}/teachers", at.school, query: query)
     }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         try body(keeping(scope, in: tx), scope, visit, in: tx)
     }
 

@@ -8,7 +8,7 @@ import Web
 /// Handles the button that reminds one teacher, or all who are behind in the classes of a report.
 ///
 /// A reminder covers all of the teacher's gradebooks at the school.
-struct RemindTeachers {
+package struct RemindTeachers {
     struct Query: Inputs {
         let whom = Input.identifier("whom")
         let everybody = Input.whole("everybody", in: 1...1)
@@ -22,7 +22,7 @@ struct RemindTeachers {
     let database: Database
     let outbox: Outbox
 
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let form = RemindTeachers(database: database, outbox: outbox)
         let inputs = ReportScope.query.and(query)
         book.post("/journal/schools/{school}/teachers/reminders", .closePeriods, about: .school(parameter: "school"), inputs: inputs) {

@@ -9,15 +9,22 @@ import Service
 /// Counts again what reminded teachers have left to do, and ends the reminders that have nothing left.
 ///
 /// Triggers note a reminder in `stale_reminder` when its teacher writes, in the transaction of the change.
-struct ReminderRound: RepeatedWork {
-    static let name = "reminders of teachers"
+package struct ReminderRound: RepeatedWork {
+    package static let name = "reminders of teachers"
 
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(5)
+    package let logger: Logger
+    package var pause = Duration.seconds(5)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(5)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: how many reminders have changed.
     @discardableResult

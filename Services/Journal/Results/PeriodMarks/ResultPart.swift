@@ -1,7 +1,7 @@
 import Web
 
 /// The part of a school year that a result is for: a period, the year, the examination or the final mark.
-enum ResultPart: Sendable, Hashable, Comparable {
+package enum ResultPart: Sendable, Hashable, Comparable {
     /// A period by its number, counted from 1.
     case period(Int)
     case year

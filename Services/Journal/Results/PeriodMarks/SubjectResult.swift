@@ -5,13 +5,13 @@ import Messaging
 import Postgres
 
 /// A pupil's current mark in a subject for a period, a year or an examination.
-struct SubjectResult: Sendable, Equatable {
+package struct SubjectResult: Sendable, Equatable {
     let personID: UUID
     let grade: Int
     let year: Int
-    let part: ResultPart
-    let subject: String
-    let value: String
+    package let part: ResultPart
+    package let subject: String
+    package let value: String
     let proposal: String?
     let reason: String?
     /// The value that the family saw before a correction; nil if there was no correction.
@@ -31,7 +31,7 @@ struct SubjectResult: Sendable, Equatable {
     ///   - years: the school years to read; nil for all.
     ///   - part: the only part to read; nil for all.
     ///   - subject: the only subject to read; nil for all.
-    static func of(
+    package static func of(
         _ people: [UUID], years: [Int]? = nil, part: ResultPart? = nil, subject: String? = nil, in transaction: borrowing Transaction
     ) throws -> [SubjectResult] {
         // In the text only where they are asked for, so that a kept plan finds them by the index.

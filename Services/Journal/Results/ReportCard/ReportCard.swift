@@ -5,13 +5,13 @@ import Postgres
 import Web
 
 /// Everything that a pupil was given in a period, by subject (JR-04): what the page and the files show.
-struct ReportCard: Sendable {
-    struct Subject: Sendable {
-        let name: String
+package struct ReportCard: Sendable {
+    package struct Subject: Sendable {
+        package let name: String
         let marks: [WorkMark]
         /// Marks that were deleted (BY-14).
         let gone: [MarkStory]
-        let average: Average
+        package let average: Average
         /// The pupil's mark for the period; nil until the teacher has set it.
         let result: SubjectResult?
         /// His results for all parts of the year that the card shows.
@@ -19,15 +19,15 @@ struct ReportCard: Sendable {
     }
 
     let child: ChildRecord
-    let period: StudyPeriods.Period
+    package let period: StudyPeriods.Period
     /// The pupil's class in the period's year; nil where it is not known.
     let className: ClassName?
     /// The subjects in alphabetical order, including those without a mark yet.
-    let subjects: [Subject]
+    package let subjects: [Subject]
     let rules: AssessmentRules
 
     /// - Parameter key: names the period; nil means today's.
-    init(of child: UUID, period key: String?, today: Day, in tx: borrowing Transaction) throws {
+    package init(of child: UUID, period key: String?, today: Day, in tx: borrowing Transaction) throws {
         try self.init(ChildPeriod(of: child, key: key, today: today, in: tx), today: today, in: tx)
     }
 

@@ -5,11 +5,16 @@ import Postgres
 import Web
 
 /// The routes of reports: a school's for its heads, a class's for its class teacher, own groups' for any teacher.
-struct ReportRoutes {
+package struct ReportRoutes {
     let kinds: [any SchoolReport.Type]
     let database: Database
 
-    func add(to book: inout RouteBook) {
+    package init(kinds: [any SchoolReport.Type], database: Database) {
+        self.kinds = kinds
+        self.database = database
+    }
+
+    package func add(to book: inout RouteBook) {
         let database = database
         book.get("/journal/reports", .enterLessons, about: .anySchool) { visit in
             guard let first = try await database.read({ try ReportHubPage.places(visit, in: $0).first?.address }) else {

@@ -1,12 +1,13 @@
 import Directory
+import JournalCore
 import Messaging
 import Postgres
 import Web
 
 /// The routes of a family's certificate page and its forms.
 /// Any adult with access to the child's contracts may read it; only a legal representative may decide.
-enum CertificateRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum CertificateRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let settling = SettleCertificate(database: database, outbox: outbox)
         let child = RouteSubject.child(parameter: "child")
         let page = "/journal/children/{child}/certificate"

@@ -10,7 +10,7 @@ import Service
 ///
 /// An older Ledger has no queue for them. So a number is republished every hour until Ledger's state of the child shows
 /// it, or until it has been published once after Ledger published any state of the child.
-enum TypedCertificates {
+package enum TypedCertificates {
     static let pauseBeforeRepeat: TimeInterval = 3600
     /// How many numbers are published in one transaction.
     static let portion = 500
@@ -92,7 +92,7 @@ enum TypedCertificates {
 
     /// Returns one event for each child, paged by child, for republishing.
     /// An activation takes precedence over a request, which the family can make again.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateTyped] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateTyped] {
         try transaction.records(
             """
             select distinct on (person_id) \(columns) from typed_certificate where \(after)::uuid is null or person_id > \(after)::uuid
@@ -108,14 +108,21 @@ enum TypedCertificates {
 }
 
 /// The scheduled job that publishes the typed numbers due for Ledger, including activations from before the upgrade.
-struct TypedCertificateRound: RepeatedWork {
-    static let name = "typed certificates"
+package struct TypedCertificateRound: RepeatedWork {
+    package static let name = "typed certificates"
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(60)
+    package let logger: Logger
+    package var pause = Duration.seconds(60)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(60)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// Publishes all numbers that are due, and returns how many.
     func round(at now: Date) async throws -> Int {

@@ -4,8 +4,8 @@ import Postgres
 
 /// Consumes Ledger's certificates and terms and Identity's application data into local copies.
 /// Only an event with a newer version changes a copy.
-enum WhenCertificateChanges {
-    static let hearing = Hearing(
+package enum WhenCertificateChanges {
+    package static let hearing = Hearing(
         queue: "journal.certificates",
         [
             .each(CertificateAccountChanged.self) { heard, tx, _ in try remember(heard, in: tx) }.kept(in: "certificate_account"),

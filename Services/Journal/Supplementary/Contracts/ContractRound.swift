@@ -7,14 +7,21 @@ import Postgres
 import Service
 
 /// The scheduled job that closes contracts whose parents did not consent in time, and resends requests to Ledger.
-struct ContractRound: RepeatedWork {
-    static let name = "contracts"
+package struct ContractRound: RepeatedWork {
+    package static let name = "contracts"
     let database: Database
     let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(60)
+    package let logger: Logger
+    package var pause = Duration.seconds(60)
 
-    func round() async throws -> Int { try await round(at: Date()) }
+    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(60)) {
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+        self.pause = pause
+    }
+
+    package func round() async throws -> Int { try await round(at: Date()) }
 
     /// Runs the job once, and returns how many contracts were closed plus how many requests were sent.
     @discardableResult

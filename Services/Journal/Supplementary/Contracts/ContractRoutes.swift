@@ -4,8 +4,8 @@ import Postgres
 import Web
 
 /// Where families apply, read their contracts and rate programmes, and where organisations enrol.
-enum ContractRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum ContractRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         addFamily(to: &book, database, outbox)
         addOrganisation(to: &book, database, outbox)
     }

@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import JournalCore
 import Kernel
 import Messaging
 import Postgres
@@ -9,7 +10,7 @@ import Postgres
 ///
 /// A contract that only holds a place is not an enrolment and publishes nothing, unless the organisation takes its
 /// confirmation back, which is published as a rejection.
-enum EnrolmentStates {
+package enum EnrolmentStates {
     private static let columns: SQL = """
         select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state,
             coalesce(e.payment, p.payment) = 'certificate' as is_certified, e.starts_on, e.ends_on, e.objection_until, e.changed_at
@@ -73,7 +74,7 @@ enum EnrolmentStates {
     }
 
     /// The events of all enrolments, paged by identifier, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [EnrolmentChanged] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [EnrolmentChanged] {
         try states("\(after)::uuid is null or e.id > \(after)::uuid order by e.id limit \(limit)", in: transaction)
     }
 

@@ -6,7 +6,7 @@ import Postgres
 import Service
 
 /// Builds and publishes `FundingRequested`, which carries the full state of a contract's request to Ledger.
-enum FundingRequests {
+package enum FundingRequests {
     /// After this many seconds without an answer a request is sent again: Ledger may not have had its queue yet.
     static let patience: TimeInterval = 15 * 60
     private static let portion = 500
@@ -33,7 +33,7 @@ enum FundingRequests {
     }
 
     /// All requests, paged by contract, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [FundingRequested] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [FundingRequested] {
         try states("(\(after)::uuid is null or f.contract_id > \(after)::uuid) order by f.contract_id limit \(limit)", in: transaction)
     }
 

@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import JournalCore
 import Kernel
 import Messaging
 import Postgres

@@ -1,10 +1,11 @@
 import Events
 import Foundation
+import JournalCore
 import Kernel
 import Postgres
 
 /// A contract of a family with an organisation about a child's place in a group.
-struct StudyContract: Sendable, Equatable {
+package struct StudyContract: Sendable, Equatable {
     let id: UUID
     let groupID: UUID
     let organisationID: UUID
@@ -55,7 +56,7 @@ struct StudyContract: Sendable, Equatable {
     }
 
     /// The pupils whose contract with a group holds on a day or later. They leave the group only when it ends.
-    static func learners(of group: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
+    package static func learners(of group: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
         let people = try transaction.rows(
             "select c.person_id from study_contract c where c.group_id = \(group) and c.waits_for is null and \(holdsUntil) >= \(day)",
             as: UUID.self)
@@ -88,7 +89,7 @@ struct StudyContract: Sendable, Equatable {
 }
 
 extension StudyContract: Record {
-    init(row: DatabaseRow) throws {
+    package init(row: DatabaseRow) throws {
         let term = try StudyTerm(
             starts: row["starts_on"], ends: row["ends_on"], objectionUntil: row["objection_until"], closedOn: row["closed_on"],
             closedAs: row["closed_as", as: String?.self].flatMap(StudyTerm.End.init), lastOn: row["last_on"],

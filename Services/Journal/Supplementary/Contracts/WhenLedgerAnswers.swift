@@ -5,8 +5,8 @@ import Messaging
 import Postgres
 
 /// Stores Ledger's answer on a contract's funding, then enrols the child, asks the parent or frees the place (CE-7).
-enum WhenLedgerAnswers {
-    static let hearing = Hearing(
+package enum WhenLedgerAnswers {
+    package static let hearing = Hearing(
         queue: "journal.funding", [.each(FundingChanged.self) { try react(to: $0.event, version: $0.version, at: Date(), in: $1, $2) }])
 
     /// Stores the answer and acts on it.

@@ -5,8 +5,8 @@ import Messaging
 import Postgres
 
 /// A pupil who has left his school is taken out of all groups, so his certificate and his parents stop paying for them.
-enum WhenPupilLeaves {
-    static func react(to pupils: [UUID], at now: Date, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+package enum WhenPupilLeaves {
+    package static func react(to pupils: [UUID], at now: Date, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard !pupils.isEmpty else { return }
         let funded = try StudyContract.found(
             "c.person_id = any(\(pupils)) and c.closed_on is null and f.contract_id is not null", in: transaction)

@@ -5,7 +5,7 @@ import Postgres
 /// A group that studies a programme: its period, weekly times and number of places.
 ///
 /// A study group with the same identifier (DO-4) holds its teachers, pupils and gradebook, as for clubs.
-struct ProgrammeGroup: Sendable, Equatable, Identifiable {
+package struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     /// A weekly lesson time, repeated from the group's first day to its last.
     struct Time: Sendable, Equatable {
         /// 1 is Monday.
@@ -14,11 +14,11 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
         let ends: TimeOfDay
     }
 
-    let id: UUID
+    package let id: UUID
     let programmeID: UUID
     var title = ""
     var starts: Day
-    var ends: Day
+    package var ends: Day
     var places = 12
     /// Whether anybody new may apply.
     var isOpen = true
@@ -90,7 +90,7 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
         return try found("g.programme_id = any(\(programmes))", on: day, in: transaction)
     }
 
-    static func one(_ id: UUID, on day: Day, in transaction: borrowing Transaction) throws -> ProgrammeGroup? {
+    package static func one(_ id: UUID, on day: Day, in transaction: borrowing Transaction) throws -> ProgrammeGroup? {
         try found("g.id = \(id)", on: day, in: transaction).first
     }
 

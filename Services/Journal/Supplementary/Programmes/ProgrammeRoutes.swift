@@ -4,8 +4,8 @@ import Postgres
 import Web
 
 /// Where families look for programmes of supplementary education, and where organisations write them.
-enum ProgrammeRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+package enum ProgrammeRoutes {
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         addNavigator(to: &book, database)
         addDesk(to: &book, database, outbox)
     }

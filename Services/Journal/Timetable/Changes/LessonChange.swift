@@ -3,8 +3,8 @@ import Kernel
 import Postgres
 
 /// How one lesson on one day differs from the timetable: another teacher, subject, room or hour, or none at all.
-struct LessonChange: Sendable, Equatable {
-    struct Place: Sendable, Hashable {
+package struct LessonChange: Sendable, Equatable {
+    package struct Place: Sendable, Hashable {
         let day: Day
         let number: Int
     }
@@ -70,7 +70,7 @@ struct LessonChange: Sendable, Equatable {
 }
 
 extension LessonChange: Record {
-    init(row: DatabaseRow) throws {
+    package init(row: DatabaseRow) throws {
         let homeDay = try row["home_on", as: Day?.self]
         let homeNumber = try row["home_number", as: Int?.self]
         let was = try row["was_subject", as: String?.self].map {

@@ -6,9 +6,9 @@ import Postgres
 import Web
 
 /// A school's timetable, classes and staff, as the deputy head's planning pages need them.
-struct Planner: Sendable {
+package struct Planner: Sendable {
     let school: UUID
-    let timetable: SchoolTimetable
+    package let timetable: SchoolTimetable
     let classes: [ClassRecord]
     /// Who may teach, by surname.
     let staff: [PersonRecord]
@@ -16,7 +16,7 @@ struct Planner: Sendable {
     private let named: Set<UUID>
     private let names: [UUID: String]
 
-    init(_ school: UUID, in transaction: borrowing Transaction) throws {
+    package init(_ school: UUID, in transaction: borrowing Transaction) throws {
         self.school = school
         timetable = try SchoolTimetable.of(school: school, in: transaction)
         let teachers = try TeacherNames(of: timetable, in: transaction).byID
@@ -46,7 +46,7 @@ struct Planner: Sendable {
     }
 
     /// Whether somebody can be given a lesson.
-    func mayTeach(_ person: UUID) -> Bool { named.contains(person) || staff.contains { $0.id == person } }
+    package func mayTeach(_ person: UUID) -> Bool { named.contains(person) || staff.contains { $0.id == person } }
 
     func name(_ teacher: UUID) -> String { names[teacher] ?? "…" }
 

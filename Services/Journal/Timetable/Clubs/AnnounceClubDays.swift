@@ -8,10 +8,12 @@ import Postgres
 /// Publishes the changed days of a school's clubs, courses and programmes, for the last and the next seven days.
 ///
 /// A group's day is a `ClassDayChanged` with the group in place of the class. It names no pupils: consumers know the members.
-struct AnnounceClubDays {
+package struct AnnounceClubDays {
     let school: UUID
 
-    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    package init(school: UUID) { self.school = school }
+
+    package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
         // Taken before reading, so that two runs never give out the same version.
         try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
         let timetable = try ClubTimetable.of(school: school, in: transaction)

@@ -7,9 +7,9 @@ import Web
 
 /// Lessons of the second half of the day: clubs, courses, supplementary education (JR-08). They are written down like any others, for the
 /// group in place of a class.
-enum ClubLessons {
+package enum ClubLessons {
     /// Who keeps such a journal; classes and their parts have the gradebook.
-    static let kinds: Set<GroupKind> = [.club, .course, .supplementary]
+    package static let kinds: Set<GroupKind> = [.club, .course, .supplementary]
 
     /// No bell rings for them: this number comes after the last one.
     static let number = 15

@@ -5,36 +5,36 @@ import Kernel
 import Postgres
 
 /// When clubs, courses and groups of programmes meet (DO-4). Each of the three stores its hours in its own table; this reads them all.
-struct ClubTimetable: Sendable, Equatable {
+package struct ClubTimetable: Sendable, Equatable {
     /// Where a group's hours are written.
-    enum Source: Sendable { case groupPage, courseOffer, programme }
+    package enum Source: Sendable { case groupPage, courseOffer, programme }
 
     /// A group's weekly hours within some days.
-    struct Hours: Sendable, Equatable {
+    package struct Hours: Sendable, Equatable {
         let source: Source
-        let times: [WeeklyTime]
-        let room: String?
-        let from: Day
+        package let times: [WeeklyTime]
+        package let room: String?
+        package let from: Day
         /// Nil while they go on.
-        let until: Day?
+        package let until: Day?
 
         func hold(on day: Day) -> Bool { from <= day && day <= (until ?? day) }
     }
 
-    struct Group: Sendable, Equatable {
-        let id: UUID
+    package struct Group: Sendable, Equatable {
+        package let id: UUID
         let schoolID: UUID
-        let title: String
+        package let title: String
         let isClosed: Bool
     }
 
-    struct Meeting: Sendable {
-        let group: Group
-        let source: Source
+    package struct Meeting: Sendable {
+        package let group: Group
+        package let source: Source
         let day: Day
         /// 0 for the group's first meeting of the day.
         let index: Int
-        let time: WeeklyTime
+        package let time: WeeklyTime
         let room: String?
 
         /// Stays the same when the hour or the room changes. A day's first meeting has the identifier of its lesson in the journal.
@@ -51,12 +51,12 @@ struct ClubTimetable: Sendable, Equatable {
 
     let groups: [Group]
     /// By group, the earliest first.
-    let hours: [UUID: [Hours]]
+    package let hours: [UUID: [Hours]]
     /// By school.
     private let calendars: [UUID: SchoolCalendar]
 
     /// All clubs, courses and groups of programmes of a school, closed ones included.
-    static func of(school: UUID, in transaction: borrowing Transaction) throws -> ClubTimetable {
+    package static func of(school: UUID, in transaction: borrowing Transaction) throws -> ClubTimetable {
         try TimetableSnapshot.of(school: school, in: transaction).clubs
     }
 
@@ -150,14 +150,16 @@ struct ClubTimetable: Sendable, Equatable {
     }
 
     /// Gives a club new weekly hours from a day on. Earlier days keep theirs.
-    static func set(_ times: [WeeklyTime], room: String?, of group: UUID, from day: Day, in transaction: borrowing Transaction) throws {
+    package static func set(_ times: [WeeklyTime], room: String?, of group: UUID, from day: Day, in transaction: borrowing Transaction)
+        throws
+    {
         try transaction.execute("delete from club_hours where group_id = \(group) and from_on >= \(day)")
         try transaction.execute(
             "insert into club_hours (group_id, from_on, times, room) values (\(group), \(day), \(JSON(times)), \(room))")
     }
 
     /// Whether a group's hours are written on its own page: it is a club or course that belongs to no course offer.
-    static func hasOwnHours(_ group: GroupRecord, in transaction: borrowing Transaction) throws -> Bool {
+    package static func hasOwnHours(_ group: GroupRecord, in transaction: borrowing Transaction) throws -> Bool {
         guard group.kind == .club || group.kind == .course else { return false }
         return try !(of(school: group.schoolID, in: transaction).hours[group.id] ?? []).contains { $0.source != .groupPage }
     }

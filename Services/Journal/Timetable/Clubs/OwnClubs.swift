@@ -5,7 +5,7 @@ import Postgres
 /// The clubs, courses and programmes of one pupil, each on the days on which he belongs to it.
 ///
 /// They say where a child is after lessons, so they are shown only to readers who may see his diary.
-struct OwnClubs: Sendable {
+package struct OwnClubs: Sendable {
     private let timetable: ClubTimetable
     private let stays: [GroupPeople.Learner]
 
@@ -14,7 +14,7 @@ struct OwnClubs: Sendable {
         self.stays = stays
     }
 
-    static func of(_ pupil: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> OwnClubs {
+    package static func of(_ pupil: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> OwnClubs {
         let stays = try OwnStays(of: pupil, in: transaction)
         return stays.clubs(from: from, to: to, try TimetableSnapshot.of(schools: stays.schoolsOfClubs(from: from, to: to), in: transaction))
     }
@@ -23,5 +23,5 @@ struct OwnClubs: Sendable {
 
     func belongs(to group: UUID, on day: Day) -> Bool { stays.contains { $0.groupID == group && $0.isThere(on: day) } }
 
-    func meetings(on day: Day) -> [ClubTimetable.Meeting] { timetable.meetings(on: day) { belongs(to: $0.id, on: day) } }
+    package func meetings(on day: Day) -> [ClubTimetable.Meeting] { timetable.meetings(on: day) { belongs(to: $0.id, on: day) } }
 }

@@ -3,20 +3,26 @@ import Kernel
 import Web
 
 /// When a club or a course meets in each week.
-struct WeeklyTime: Sendable, Hashable, Codable {
+package struct WeeklyTime: Sendable, Hashable, Codable {
     /// 1 for Monday.
-    let weekday: Int
-    let starts: TimeOfDay
-    let ends: TimeOfDay
+    package let weekday: Int
+    package let starts: TimeOfDay
+    package let ends: TimeOfDay
 
-    func meets(_ other: WeeklyTime) -> Bool { weekday == other.weekday && starts < other.ends && other.starts < ends }
+    package init(weekday: Int, starts: TimeOfDay, ends: TimeOfDay) {
+        self.weekday = weekday
+        self.starts = starts
+        self.ends = ends
+    }
+
+    package func meets(_ other: WeeklyTime) -> Bool { weekday == other.weekday && starts < other.ends && other.starts < ends }
 
     /// `среда, 15:00–15:45`.
-    func text(_ visit: Visit) -> String {
+    package func text(_ visit: Visit) -> String {
         "\(visit.format.weekday(visit.today.monday + weekday - 1)), \(starts.text)–\(ends.text)"
     }
 
-    static func text(_ times: [WeeklyTime], _ visit: Visit) -> String { times.map { $0.text(visit) }.joined(separator: "; ") }
+    package static func text(_ times: [WeeklyTime], _ visit: Visit) -> String { times.map { $0.text(visit) }.joined(separator: "; ") }
 
     // MARK: - Typed
 
@@ -24,13 +30,13 @@ struct WeeklyTime: Sendable, Hashable, Codable {
     private static let maximumCount = 7
 
     /// The times as the text that ``read(_:)`` parses.
-    static func typed(_ times: [WeeklyTime]) -> String {
+    package static func typed(_ times: [WeeklyTime]) -> String {
         times.map { "\(WeekdayName.of($0.weekday).shortRussian) \($0.starts.text)–\($0.ends.text)" }
             .joined(separator: ", ")
     }
 
     /// Reads `ср 15:00–15:45, пт 15:00–15:45`, with or without the comma; nil for what is not written so.
-    static func read(_ text: String) -> [WeeklyTime]? {
+    package static func read(_ text: String) -> [WeeklyTime]? {
         let parts = text.lowercased().replacing(/([0-9])\s+([а-яёa-z])/) { "\($0.output.1),\($0.output.2)" }
             .split(whereSeparator: { $0 == "," || $0 == ";" || $0.isNewline })
             .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }

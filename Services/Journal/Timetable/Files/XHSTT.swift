@@ -5,7 +5,7 @@ import Tables
 ///
 /// The format: «XML High School Timetabling», Post et al., with its archive of real schools. An event that lasts several
 /// times is split by the solution; constraints are not our business.
-struct XHSTTTimetable: Sendable, Equatable {
+package struct XHSTTTimetable: Sendable, Equatable {
     /// A lesson of a course at a time, with everyone and every room that takes part.
     struct Placement: Sendable, Equatable {
         let event: String
@@ -29,7 +29,7 @@ struct XHSTTTimetable: Sendable, Equatable {
     /// A cycle of four weeks with fifteen lessons a day has 420.
     private static let mostTimes = 1000
 
-    enum Refused: Error, Equatable {
+    package enum Refused: Error, Equatable {
         case notXML(line: Int)
         case noSolution
         /// It has more times or lessons than any school.
@@ -41,7 +41,7 @@ struct XHSTTTimetable: Sendable, Equatable {
     /// Reads an archive.
     ///
     /// - Parameter solution: which of the archive's solutions, 0 for the first.
-    init(_ data: Data, solution: Int = 0) throws(Refused) {
+    package init(_ data: Data, solution: Int = 0) throws(Refused) {
         let reader = ArchiveReader()
         do throws(XMLReader.Unreadable) { try XMLReader.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
         guard reader.solutions.indices.contains(solution) else { throw .noSolution }

@@ -6,25 +6,30 @@ import Postgres
 
 /// Gives each group of a divided class its own lessons, in place of those that the whole class still has in the subject
 /// (LS-1, LS-3).
-struct DivideLessons: Sendable {
+package struct DivideLessons: Sendable {
     /// Who teaches a group, and where.
-    struct Teaching: Sendable {
+    package struct Teaching: Sendable {
         let teacher: UUID?
         /// The group's room; nil distributes the lesson's rooms among the groups in order.
         let room: String?
+
+        package init(teacher: UUID?, room: String?) {
+            self.teacher = teacher
+            self.room = room
+        }
     }
 
     let school: UUID
     let subject: String
     /// The class's groups for the subject, sorted by title.
-    let groups: [GroupRecord]
+    package let groups: [GroupRecord]
     /// The undivided lines that still hold.
-    let lines: [TimetableLine]
+    package let lines: [TimetableLine]
     /// The first day from which the lessons can be divided without changing anything that is recorded.
-    let earliest: Day
+    package let earliest: Day
 
     /// Nil when there is nothing to divide: the class has no such lessons, or its groups have their own already.
-    init?(_ subject: String, of schoolClass: UUID, on today: Day, in transaction: borrowing Transaction) throws {
+    package init?(_ subject: String, of schoolClass: UUID, on today: Day, in transaction: borrowing Transaction) throws {
         groups = try StudyGroups.dividing([schoolClass], in: transaction).filter { $0.subject == subject }
             .sorted { ($0.title, $0.id) < ($1.title, $1.id) }
         guard let first = groups.first else { return nil }
@@ -52,7 +57,7 @@ struct DivideLessons: Sendable {
 
     /// Whether all classes of the division have the subject at the same hours.
     /// Otherwise each group would get the hours of all of them.
-    func isAtSameHours(from day: Day) -> Bool {
+    package func isAtSameHours(from day: Day) -> Bool {
         let byGroup = Dictionary(grouping: lines.filter { day <= $0.until ?? day }, by: \.group)
         return Set(byGroup.values.map { Set($0.map { Hour($0, from: day) }) }).count <= 1
     }
@@ -73,7 +78,7 @@ struct DivideLessons: Sendable {
     ///
     /// - Parameter teaching: the teacher and room of each group, by group ID.
     /// - Returns: the new lines.
-    func run(from day: Day, _ teaching: [UUID: Teaching], in transaction: borrowing Transaction) throws -> [TimetableLine] {
+    package func run(from day: Day, _ teaching: [UUID: Teaching], in transaction: borrowing Transaction) throws -> [TimetableLine] {
         let ending = lines.filter { day <= $0.until ?? day }
         var added: [TimetableLine] = []
         for (hour, together) in Dictionary(grouping: ending, by: { Hour($0, from: day) }) {

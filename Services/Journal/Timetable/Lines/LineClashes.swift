@@ -6,8 +6,8 @@ import Postgres
 import Web
 
 /// Finds the clashes of a weekly lesson (LS-12): its teacher, room or pupils are busy at that time.
-struct LineClashes: Sendable {
-    enum Clash: Sendable, Equatable {
+package struct LineClashes: Sendable {
+    package enum Clash: Sendable, Equatable {
         case teacher(UUID, TimetableLine)
         case room(String, TimetableLine)
         case pupils(TimetableLine)
@@ -19,7 +19,7 @@ struct LineClashes: Sendable {
     private let members: [UUID: Set<UUID>]
 
     /// - Parameter day: the first day to check; lines that ended before it are ignored.
-    init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
+    package init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
         self.timetable = timetable
         lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
         let learners = try transaction.records(
@@ -58,7 +58,7 @@ struct LineClashes: Sendable {
     /// - Parameters:
     ///   - part: the group that has the lesson; nil for the whole class.
     ///   - old: the ID of the line that `line` replaces.
-    func of(_ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil) -> [Clash] {
+    package func of(_ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil) -> [Clash] {
         let classes = part?.classIDs ?? [line.group]
         return held(with: line, of: classes, insteadOf: old).flatMap { other -> [Clash] in
             // One teacher, one subject, one room: they sit together.
@@ -90,7 +90,7 @@ extension Planner {
             .joined(separator: ", ")
     }
 
-    func words(_ clash: LineClashes.Clash, _ visit: Visit) -> String {
+    package func words(_ clash: LineClashes.Clash, _ visit: Visit) -> String {
         switch clash {
         case .teacher(let teacher, let other): visit.tr("%@ teaches %@ then: %@", name(teacher), who(other.group), other.subject)
         case .room(let room, let other): visit.tr("Room %@ is taken then: %@, %@", room, who(other.group), other.subject)

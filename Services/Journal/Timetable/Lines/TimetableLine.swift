@@ -3,16 +3,16 @@ import Kernel
 import Postgres
 
 /// One weekly lesson of the timetable, with the dates between which it applies (LS-6, LS-7).
-struct TimetableLine: Sendable, Hashable {
+package struct TimetableLine: Sendable, Hashable {
     let id: UUID
     /// The ID of the group that has the lesson; for a whole class, the class's ID.
-    let group: UUID
+    package let group: UUID
     /// 1 for Monday.
-    let weekday: Int
-    let number: Int
+    package let weekday: Int
+    package let number: Int
     let subject: String
     let rooms: [String]
-    let teachers: [UUID]
+    package let teachers: [UUID]
     var weeks = WeekMask.everyWeek
     /// The first day; nil for a line that has always held.
     var from: Day?
@@ -69,7 +69,7 @@ struct TimetableLine: Sendable, Hashable {
 
     /// Locks a school's timetable until the transaction ends, so that two concurrent changes do not end each other's
     /// lines.
-    static func lock(school: UUID, in transaction: borrowing Transaction) throws {
+    package static func lock(school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('timetable_line'), hashtext(\(school.text)))")
     }
 }

@@ -1,7 +1,7 @@
 /// Grades as people write them: `10–11`, `5, 7-9`; an empty text means all grades.
-enum GradeRange {
+package enum GradeRange {
     /// Parses a list of grades; empty for an empty text, nil for an invalid one.
-    static func read(_ text: String) -> [Int]? {
+    package static func read(_ text: String) -> [Int]? {
         var grades: Set<Int> = []
         for part in text.split(whereSeparator: { $0 == "," || $0 == ";" || $0 == " " }) {
             let ends = part.split(whereSeparator: { $0 == "-" || $0 == "–" || $0 == "—" }).map { Int($0) }
@@ -15,7 +15,7 @@ enum GradeRange {
         return grades.sorted()
     }
 
-    static func text(_ grades: [Int]) -> String {
+    package static func text(_ grades: [Int]) -> String {
         guard let first = grades.first, let last = grades.last else { return "" }
         return grades.count > 1 && last - first == grades.count - 1 ? "\(first)–\(last)" : grades.map(String.init).joined(separator: ", ")
     }

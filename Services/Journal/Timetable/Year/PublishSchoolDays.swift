@@ -9,7 +9,7 @@ import Postgres
 /// Monday to Friday of a term are school days for every class, however little of its timetable has been entered.
 /// A Saturday or Sunday is one for the classes whose timetable has lessons on it. Clubs, courses and changes of single
 /// lessons neither make a school day nor end one.
-struct PublishSchoolDays {
+package struct PublishSchoolDays {
     let timetable: SchoolTimetable
 
     /// Publishes only if something has changed. The caller must hold a lock on the school.
@@ -61,7 +61,7 @@ struct PublishSchoolDays {
     }
 
     /// A page of what was published last, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolDaysChanged] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolDaysChanged] {
         try transaction.rows(
             "select days from school_days where \(after)::uuid is null or school_id > \(after)::uuid order by school_id limit \(limit)",
             as: JSON<SchoolDaysChanged>.self

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 
 /// Publishes a school's usual bells and its holidays, for its public page (NT-08).
-struct PublishSchoolHours {
+package struct PublishSchoolHours {
     let school: UUID
 
     /// Publishes only if something has changed. The caller must hold a lock on the school.
@@ -37,7 +37,7 @@ struct PublishSchoolHours {
     }
 
     /// A page of what was published last, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolHoursChanged] {
+    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolHoursChanged] {
         try transaction.records(
             """
             select school_id, version, bells, holidays from school_hours

@@ -85,5 +85,5 @@ struct SchoolBells: Sendable, Equatable {
 }
 
 extension SchoolTimetable.Bell: Record {
-    init(row: DatabaseRow) throws { try self.init(starts: row["starts_at"], ends: row["ends_at"]) }
+    package init(row: DatabaseRow) throws { try self.init(starts: row["starts_at"], ends: row["ends_at"]) }
 }

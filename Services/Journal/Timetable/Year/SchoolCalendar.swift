@@ -3,13 +3,13 @@ import Kernel
 import Postgres
 
 /// A school's terms and special days, which decide which weekday's timetable, if any, applies on a date.
-struct SchoolCalendar: Sendable, Equatable {
-    struct Term: Sendable, Equatable {
-        let name: String
-        let starts: Day
-        let ends: Day
+package struct SchoolCalendar: Sendable, Equatable {
+    package struct Term: Sendable, Equatable {
+        package let name: String
+        package let starts: Day
+        package let ends: Day
         /// The grades that it applies to; empty for all. The seniors' half-years overlap the common quarters.
-        var grades: [Int] = []
+        package var grades: [Int] = []
         /// Whether the stored term is too long and this is the shortened one.
         var isCut = false
 
@@ -34,7 +34,7 @@ struct SchoolCalendar: Sendable, Equatable {
         let name: String
     }
 
-    let terms: [Term]
+    package let terms: [Term]
     let unusual: [Day: UnusualDay]
     /// Mondays from which the weeks were counted anew, each with its number.
     var weekCounts: [Day: Int] = [:]
@@ -48,7 +48,7 @@ struct SchoolCalendar: Sendable, Equatable {
     var horizon: Day?
 
     /// Since when the classes have their present pupils; nil for a school that has never changed its year.
-    var lastTurn: Day? { turns.values.max() }
+    package var lastTurn: Day? { turns.values.max() }
 
     /// Whether a change of school year gave the classes new pupils after `first` and no later than `last`.
     func hasTurned(after first: Day, by last: Day) -> Bool { turns.values.contains { first < $0 && $0 <= last } }
@@ -60,12 +60,12 @@ struct SchoolCalendar: Sendable, Equatable {
     func notBeforeHorizon(_ day: Day) -> Day { max(day, horizon ?? day) }
 
     /// Returns a grade's grading terms: those set for that grade, or else the common ones.
-    func terms(of grade: Int?) -> [Term] {
+    package func terms(of grade: Int?) -> [Term] {
         let own = terms.filter { term in grade.map(term.grades.contains) ?? false }
         return own.isEmpty ? terms.filter(\.grades.isEmpty) : own
     }
 
-    func term(on day: Day, grade: Int? = nil) -> Term? { terms(of: grade).first { $0.starts <= day && day <= $0.ends } }
+    package func term(on day: Day, grade: Int? = nil) -> Term? { terms(of: grade).first { $0.starts <= day && day <= $0.ends } }
 
     /// The terms that define the school days: the common ones, or those of single grades if there are no others.
     var general: [Term] {
@@ -77,20 +77,20 @@ struct SchoolCalendar: Sendable, Equatable {
     /// The weekday (1 = Monday) whose lessons are held, nil when there are none.
     ///
     /// A day that the calendar names counts even between terms: a working Saturday, a moved Monday.
-    func weekday(followedOn day: Day) -> Int? {
+    package func weekday(followedOn day: Day) -> Int? {
         if let special = unusual[day] { return special.worksAs }
         return general.contains { $0.starts <= day && day <= $0.ends } ? day.weekday : nil
     }
 
     /// When the school year begins that a day belongs to; in July and August the next one is planned.
-    func firstDay(ofYearWith day: Day) -> Day {
+    package func firstDay(ofYearWith day: Day) -> Day {
         let year = day.month >= 7 ? day.year : day.year - 1
         let september = Day(year: year, month: 9, day: 1) ?? day
         return terms.map(\.starts).filter { abs($0.days(until: september)) < 60 }.min() ?? september
     }
 
     /// The first day of the latest school year that has begun: in July and August, of the one that is over.
-    func firstDay(ofYearBegunBy day: Day) -> Day {
+    package func firstDay(ofYearBegunBy day: Day) -> Day {
         let begin = firstDay(ofYearWith: day)
         return begin <= day ? begin : firstDay(ofYearWith: begin - 180)
     }
@@ -143,7 +143,7 @@ struct SchoolCalendar: Sendable, Equatable {
         return found.sorted { $0.first < $1.first }
     }
 
-    static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
+    package static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
         try TimetableSnapshot.of(school: school, in: transaction).calendar
     }
 

@@ -10,6 +10,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 /// Today is Friday, 20 November 2026, in the quarter's third week. 7 «Б» has six lessons from Monday to Wednesday, 7 «А» has them on Monday.
 @Suite("Reports of attendance and movement", .serialized, .database(JournalService.migrations)) struct AttendanceReportTests {

@@ -6,6 +6,7 @@ import Testing
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 
 @Suite("Counting who came and left") struct PupilMovementTests {
     private let school = UUID.v7()

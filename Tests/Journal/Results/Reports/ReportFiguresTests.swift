@@ -10,6 +10,7 @@ import Testing
 import Web
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("The figures of reports", .serialized, .database(JournalService.migrations)) struct ReportFiguresTests {
     private typealias Result = ReportedSchool.Result

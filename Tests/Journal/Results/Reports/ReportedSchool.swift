@@ -10,6 +10,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 /// ``School`` with two years of four quarters, further classes and pupils. Today is 20 November 2026, in the second quarter.
 struct ReportedSchool: Sendable {

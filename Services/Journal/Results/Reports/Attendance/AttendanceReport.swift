@@ -7,13 +7,13 @@ import Web
 /// «Посещаемость»: missed days and lessons by class, pupil and month (AB-3, AB-4, AB-6), and a picture of the weeks.
 ///
 /// A figure opens the pupils behind it, and a pupil's figure his days.
-struct AttendanceReport: SchoolReport {
-    static let key = "attendance"
+package struct AttendanceReport: SchoolReport {
+    package static let key = "attendance"
 
-    static func title(_ visit: Visit) -> String { visit.tr("Attendance") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("Missed days and lessons by class, pupil and month") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Attendance") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("Missed days and lessons by class, pupil and month") }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let measure = scope.filter.list.flatMap(AbsenceMeasure.init)
         guard measure != nil || scope.filter.list == nil else { throw Problem.notFound }
         let report = try AttendanceReport(scope, visit, in: tx)
@@ -22,7 +22,7 @@ struct AttendanceReport: SchoolReport {
         return try report.list(measure, in: tx)
     }
 
-    static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? {
+    package static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? {
         let report = try AttendanceReport(scope, visit, in: tx)
         return report.chart(report.absences.byDay(ofClasses: scope.classes.map(\.id)))
     }

@@ -5,26 +5,26 @@ import Spreadsheet
 import Web
 
 /// «Отчёт классного руководителя»: arrivals and departures, pupils by category, the rates of `Figures`, absences.
-enum ClassTeacherReport: SchoolReport {
-    static let key = "class-teacher"
+package enum ClassTeacherReport: SchoolReport {
+    package static let key = "class-teacher"
 
-    static func title(_ visit: Visit) -> String { visit.tr("Report of the class teacher") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("The three figures, the best and the failing by name") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Report of the class teacher") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("The three figures, the best and the failing by name") }
 
-    static func title(at level: ReportLevel, _ visit: Visit) -> String {
+    package static func title(at level: ReportLevel, _ visit: Visit) -> String {
         level.kind == .schoolClass ? title(visit) : visit.tr("Passed and quality")
     }
 
-    static func page(at address: ReportAddress) -> String? {
+    package static func page(at address: ReportAddress) -> String? {
         guard case .schoolClass(let id) = address.level, address.filter == ReportFilter() else { return nil }
         return Routes.address("/journal/classes/{class}/report", id, query: ["year": address.year, "part": address.part?.key])
     }
 
-    static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? {
+    package static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? {
         try YearFigures(scope, in: tx).chart(visit)
     }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         if let list = scope.filter.list { return try ClassLists(scope: scope, visit: visit).body(list, in: tx) }
         return try body(ClassResults(scope, in: tx), visit, in: tx)
     }

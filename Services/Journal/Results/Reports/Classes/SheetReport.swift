@@ -5,15 +5,15 @@ import Spreadsheet
 import Web
 
 /// «Ведомость класса»: pupils by subjects for one period. Of a parallel or a school, the page has a row for each class.
-enum SheetReport: SchoolReport {
-    static let key = "sheet"
+package enum SheetReport: SchoolReport {
+    package static let key = "sheet"
     /// How many columns fit on a page in portrait orientation.
     private static let uprightColumns = 14
 
-    static func title(_ visit: Visit) -> String { visit.tr("Sheet of the class") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("Every pupil's marks of the period, his average and absences") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Sheet of the class") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("Every pupil's marks of the period, his average and absences") }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         if let list = scope.filter.list { return try ClassLists(scope: scope, visit: visit).body(list, in: tx) }
         return try body(ClassResults(scope, in: tx), visit, in: tx)
     }

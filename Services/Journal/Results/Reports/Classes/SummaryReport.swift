@@ -8,14 +8,14 @@ import Spreadsheet
 import Web
 
 /// «Сводная ведомость»: every result of a class's year, with the council's decision (AR-5).
-enum SummaryReport: SchoolReport {
-    static let key = "summary"
-    static let isYearly = true
+package enum SummaryReport: SchoolReport {
+    package static let key = "summary"
+    package static let isYearly = true
 
-    static func title(_ visit: Visit) -> String { visit.tr("Summary sheet") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("All periods, the year, examinations and final marks") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Summary sheet") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("All periods, the year, examinations and final marks") }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         guard scope.filter.list == nil else { throw Problem.notFound }
         let isClass = scope.level.kind == .schoolClass
         var parts = isClass ? [] : [ReportPart(tables: [byClass(try YearFigures(scope, in: tx), visit)])]

@@ -6,7 +6,7 @@ import Spreadsheet
 import Web
 
 /// «Движение учащихся»: pupils at the start, arrived, left and at the end, by class and grade, with name lists (MV-7).
-struct MovementReport: SchoolReport {
+package struct MovementReport: SchoolReport {
     /// A figure of the report; the raw value names its list in an address.
     private enum Figure: String, CaseIterable {
         case start, arrived, left, end
@@ -34,12 +34,12 @@ struct MovementReport: SchoolReport {
         }
     }
 
-    static let key = "movement"
+    package static let key = "movement"
 
-    static func title(_ visit: Visit) -> String { visit.tr("Movement of pupils") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("Who arrived and who left, from where and to where") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Movement of pupils") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("Who arrived and who left, from where and to where") }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let report = MovementReport(scope: scope, visit: visit, movement: scope.movement(scope.commonDays))
         guard let list = scope.filter.list else { return try report.overview(in: tx) }
         guard let figure = Figure(rawValue: list) else { throw Problem.notFound }

@@ -4,8 +4,8 @@ import Paper
 import Web
 
 /// Whom a report is about. Each level has its own routes, and so its own rights.
-enum ReportLevel: Sendable, Equatable {
-    enum Kind: Sendable {
+package enum ReportLevel: Sendable, Equatable {
+    package enum Kind: Sendable {
         case school, parallel, schoolClass, own
     }
 
@@ -63,7 +63,7 @@ struct ReportQuery: Inputs {
 }
 
 /// The address of the reports of one school, level and period, with an optional filter.
-struct ReportAddress: Sendable, Equatable {
+package struct ReportAddress: Sendable, Equatable {
     let school: UUID
     var level: ReportLevel
     /// The school year; nil for the current one.

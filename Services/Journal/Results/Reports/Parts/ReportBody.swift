@@ -5,7 +5,7 @@ import Spreadsheet
 /// A report's content. Saved copies store it as JSON, so a new field must be optional and none may be renamed.
 ///
 /// It names people by their identifiers: names are read when it is shown, so that an erasure reaches every copy.
-struct ReportBody: Codable, Sendable, Equatable {
+package struct ReportBody: Codable, Sendable, Equatable {
     private enum CodingKeys: String, CodingKey {
         case title, notices, parts
     }

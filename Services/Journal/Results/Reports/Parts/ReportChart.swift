@@ -1,7 +1,7 @@
 import Web
 
 /// Shares as bars: a group of bars for each label, and in it one for each series.
-struct ReportChart: Sendable, Equatable {
+package struct ReportChart: Sendable, Equatable {
     struct Group: Sendable, Equatable {
         let label: String
         /// The bars' values in hundredths of a per cent, one for each series; nil where there is no bar.

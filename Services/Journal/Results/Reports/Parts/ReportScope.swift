@@ -27,7 +27,7 @@ struct ReportClass: Sendable {
 }
 
 /// The classes and the period that a report is about.
-struct ReportScope: Sendable {
+package struct ReportScope: Sendable {
     /// A period that is closed for a parallel, and not opened again.
     private struct Closing: Sendable {
         let year: Int

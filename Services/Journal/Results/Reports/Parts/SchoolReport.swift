@@ -2,7 +2,7 @@ import Postgres
 import Web
 
 /// A report that is computed for a class, a grade or a school; its page, files and saved copies all use ``read``.
-protocol SchoolReport: SendableMetatype {
+package protocol SchoolReport: SendableMetatype {
     /// The report's identifier in addresses and saved copies.
     static var key: String { get }
     static var levels: Set<ReportLevel.Kind> { get }
@@ -25,11 +25,11 @@ protocol SchoolReport: SendableMetatype {
 }
 
 extension SchoolReport {
-    static var levels: Set<ReportLevel.Kind> { [.school, .parallel, .schoolClass] }
-    static var isYearly: Bool { false }
-    static var isKept: Bool { true }
+    package static var levels: Set<ReportLevel.Kind> { [.school, .parallel, .schoolClass] }
+    package static var isYearly: Bool { false }
+    package static var isKept: Bool { true }
 
-    static func title(at level: ReportLevel, _ visit: Visit) -> String { title(visit) }
-    static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? { nil }
-    static func page(at address: ReportAddress) -> String? { nil }
+    package static func title(at level: ReportLevel, _ visit: Visit) -> String { title(visit) }
+    package static func picture(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportChart? { nil }
+    package static func page(at address: ReportAddress) -> String? { nil }
 }

@@ -4,7 +4,7 @@ import Spreadsheet
 import Web
 
 /// «Средний балл и итоговая»: the marks of a period beside the averages behind them, and those that are out of line.
-struct AveragesReport: SchoolReport {
+package struct AveragesReport: SchoolReport {
     /// How a mark stands to its average. The raw value names the list of such marks.
     private enum Finding: String, CaseIterable {
         case higher, lower, few
@@ -41,18 +41,18 @@ struct AveragesReport: SchoolReport {
         }
     }
 
-    static let key = "averages"
-    static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
+    package static let key = "averages"
+    package static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
 
-    static func title(_ visit: Visit) -> String { visit.tr("Average and final mark") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("Marks that are higher or lower than their averages") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Average and final mark") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("Marks that are higher or lower than their averages") }
 
     private let scope: ReportScope
     /// One line for each pupil, by ``ReportedSubject``; several rows and totals count the same line.
     private let bySubject: [ObjectIdentifier: [Line]]
     private let visit: Visit
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let (all, results) = try ReportedSubject.all(in: scope, visit, in: tx)
         let taught = all.filter { $0.schoolClass.markedPart != nil }
         let ids = Set(taught.map(\.schoolClass.id))

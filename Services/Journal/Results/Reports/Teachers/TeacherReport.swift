@@ -6,13 +6,13 @@ import Spreadsheet
 import Web
 
 /// «Отчёт учителя-предметника»: each group's counts of marks, rates of `Figures`, and progress with its lessons.
-struct TeacherReport: SchoolReport, Sendable {
-    static let key = "teacher"
-    static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
+package struct TeacherReport: SchoolReport, Sendable {
+    package static let key = "teacher"
+    package static let levels: Set<ReportLevel.Kind> = [.school, .parallel, .schoolClass, .own]
     static let missingList = "missing"
 
-    static func title(_ visit: Visit) -> String { visit.tr("Report of the subject teacher") }
-    static func purpose(_ visit: Visit) -> String { visit.tr("Marks and quality by group; lessons planned, held and behind") }
+    package static func title(_ visit: Visit) -> String { visit.tr("Report of the subject teacher") }
+    package static func purpose(_ visit: Visit) -> String { visit.tr("Marks and quality by group; lessons planned, held and behind") }
 
     let scope: ReportScope
     let taught: [ReportedSubject]
@@ -41,7 +41,7 @@ struct TeacherReport: SchoolReport, Sendable {
         self.plans = plans
     }
 
-    static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
+    package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         try TeacherReport(scope, visit, in: tx).body(visit, in: tx)
     }
 
