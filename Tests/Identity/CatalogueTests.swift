@@ -67,11 +67,12 @@ import Web
         #expect(missing == [])
     }
 
-    @Test("No template has a style or a script of its own")
+    @Test("No template has an inline style or script")
     func noInlineCode() throws {
         for file in try Self.files(".mustache") {
             #expect(!file.text.contains("style="), "\(file.path)")
-            #expect(!file.text.contains("<script"), "\(file.path)")
+            let withoutAssets = file.text.replacing(#/<script src="\[\[asset:[a-z-]+\.js\]\]" defer></script>/#, with: "")
+            #expect(!withoutAssets.contains("<script"), "\(file.path)")
             #expect(file.text.firstMatch(of: /\son[a-z]+="/) == nil, "\(file.path)")
         }
     }
