@@ -4,7 +4,7 @@ import json
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, fits, sign_in
+from conftest import DESK, PASSWORD, PHONE, fits, sign_in, wait_for
 from playwright.sync_api import expect
 
 #: What a browser's push service would give. None is asked, and the school speaks to none of this name.
@@ -42,14 +42,19 @@ def test_a_browser_asks_and_shows(visitor, size):
     page.evaluate("navigator.serviceWorker.ready.then(() => true)")
     address = urlsplit(page.url)
     told = {"id": "1", "title": "Маша", "text": "Вошла, главный вход, 8:09", "path": "/"}
-    for content in (json.dumps(told), json.dumps(told), "no JSON"):
-        devtools.send(
-            "ServiceWorker.deliverPushMessage",
-            {"origin": f"{address.scheme}://{address.netloc}", "registrationId": known[0]["registrationId"], "data": content},
-        )
+
+    def shown_after_pushes():
+        for content in (json.dumps(told), json.dumps(told), "no JSON"):
+            devtools.send(
+                "ServiceWorker.deliverPushMessage",
+                {"origin": f"{address.scheme}://{address.netloc}", "registrationId": known[0]["registrationId"], "data": content},
+            )
+        page.wait_for_timeout(500)
+        shown = page.evaluate(SHOWN)
+        return len(shown) >= 2 and sorted(shown)
+
     # The same twice is one; what cannot be read is shown all the same, or the browser ends it.
-    page.wait_for_function(f"() => {SHOWN}.then((all) => all.length === 2)")
-    assert sorted(page.evaluate(SHOWN)) == [["Звонок", ""], ["Маша", "Вошла, главный вход, 8:09"]]
+    assert wait_for(shown_after_pushes, "two notifications") == [["Звонок", ""], ["Маша", "Вошла, главный вход, 8:09"]]
 
 
 #: In the worker: the browser has replaced its subscription. Gives what the worker posted, and the statuses that it got.
