@@ -138,7 +138,7 @@ import Testing
         try await school.serve { [school] client in
             let deputy = try await school.reader(school.director, client)
             let files = "/journal/schools/\(school.school.text)/timetable-files"
-            let text = "Кто;Когда;Какой;Что;Ведёт;Где\n5А;Пн;1;История;Дроздова А. И.;102"
+            let text = "Кто;Когда;Какой;Что;Ведёт;Где\n7Б;Пн;1;История;Дроздова А. И.;102"
             let list = name == "list.csv" ? Data(text.utf8) : SampleBook(text).xlsx
             let sent = try await deputy.post(files, ["from": "2026-11-23"], file: "file", named: name, list)
             let question = try #require(sent.location)
