@@ -291,7 +291,7 @@ extension TillPage {
 extension TillPage.Buyer {
     fileprivate init(_ child: ChildRecord, _ hint: AccountHint?, _ diets: [Diet], _ servings: [Serving], _ visit: Visit) {
         self.diets = diets.map { $0.words(visit) }
-        name = child.name.map { "\($0.given) \($0.surname)" } ?? child.pupilCode
+        name = child.name.map { child.distinction == nil ? "\($0.given) \($0.surname)" : child.listedName } ?? child.pupilCode
         className = child.className?.description ?? ""
         accent = child.accent.rawValue
         initials = child.name.map { "\($0.given.prefix(1))\($0.surname.prefix(1))" } ?? "•"
