@@ -42,7 +42,7 @@
       people: group.people.map((one) => ({
         id: one.id, name: one.name, group: group.name, isOut: out.has(one.id), isWithheld: one.isWithheld,
         isExpected: wasInside(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
-        note: one.isInside || one.isWithheld ? "" : wasInside(one) ? filled(words.left, timeOf(one.leftAt)) : words.notIn,
+        note: one.isInside || one.isWithheld ? "" : wasInside(one) ? filled(words.left, timeOf(one.leftAt)) : isSure ? words.notIn : "",
       })),
     }));
     // A typed name is known by its tick.
