@@ -45,7 +45,7 @@ struct LedgerRoutes {
             "/ledger/children/{child}/low-balance", .setLimit, about: .child(parameter: "child"),
             again: { try await LimitPage(for: $0, database, wrong: $1) }
         ) { try await limits.setLow($0) }
-        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool) { try await DeskPage(for: $0, database) }
+        book.page("/ledger/desk", .topUpAtDesk, about: .anySchool) { try await DeskPage.withWaiting(for: $0, database) }
         book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child")) {
             try await desk.topUp($0)
         }

@@ -57,6 +57,8 @@ struct DeskPage: Page {
     let allPath: String
     /// What pupils who have left still have or owe; nil when nothing.
     let leavers: String?
+    /// What waits for the reader; empty while an account is shown.
+    var waiting: [WaitingLine] = []
 }
 
 extension DeskPage {

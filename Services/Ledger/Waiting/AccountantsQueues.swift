@@ -1,0 +1,30 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Counts what waits for an accountant at one school. The cash desk, her first page, lists the lines that are not zero.
+struct AccountantsQueues {
+    let school: UUID
+    let visit: Visit
+
+    /// Returns one line for each queue, the most urgent first. Every count reads the school's own rows alone.
+    func lines(in tx: borrowing Transaction) throws -> [WaitingLine] {
+        var lines: [WaitingLine] = []
+        lines.append(try cashOuts(in: tx))
+
+        // Corrections.
+
+        // What is still to be paid.
+
+        // Certificates.
+
+        return lines
+    }
+
+    private func cashOuts(in tx: borrowing Transaction) throws -> WaitingLine {
+        let count: Int? = try tx.first(
+            "select count(*) from cash_out where school_id = \(school) and state = 'asked'", as: Int.self)
+        return WaitingLine(title: visit.tr("Requests for money back"), count: count ?? 0, address: "/ledger/cash-outs")
+    }
+}

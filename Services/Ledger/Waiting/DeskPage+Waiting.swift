@@ -1,0 +1,34 @@
+import Directory
+import Foundation
+import Postgres
+import Web
+
+extension DeskPage {
+    /// Returns the desk as the accountant's first page: until she looks an account up, it lists what waits for her.
+    static func withWaiting(for visit: Visit, _ database: Database) async throws -> DeskPage {
+        var page: DeskPage = try await DeskPage(for: visit, database)
+        guard page.purse == nil else { return page }
+        page.waiting = try await database.read { try waitingLines(for: visit, in: $0) }
+        return page
+    }
+
+    /// Adds up the schools' lines that lead to one page. A line that leads to one of several schools names it.
+    private static func waitingLines(for visit: Visit, in tx: borrowing Transaction) throws -> [WaitingLine] {
+        let schools: [UUID] = try tx.deskSchools(of: visit.viewer)
+        var lines: [WaitingLine] = []
+        for school in schools {
+            let name: String? = try schools.count > 1 ? Directory.school(school, in: tx)?.name : nil
+            for line in try AccountantsQueues(school: school, visit: visit).lines(in: tx) where line.count > 0 {
+                if let same = lines.firstIndex(where: { $0.address == line.address && $0.title == line.title }) {
+                    let count: Int = lines[same].count + line.count
+                    lines[same] = WaitingLine(title: line.title, count: count, address: line.address)
+                } else if let name, line.address.contains(school.text) {
+                    lines.append(WaitingLine(title: "\(line.title) · \(name)", count: line.count, address: line.address))
+                } else {
+                    lines.append(line)
+                }
+            }
+        }
+        return lines
+    }
+}
