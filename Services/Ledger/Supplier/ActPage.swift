@@ -64,7 +64,7 @@ extension ActPage {
         }
         title = visit.tr("The supplier's act")
         back = Routes.address("/ledger/schools/{school}/month", school, query: ["month": month.iso])
-        sides = [contract.parties[.supplier]?.name, contract.schoolName].compactMap(\.self).joined(separator: " · ")
+        sides = [contract.parties[.supplier]?.details.name, contract.schoolName].compactMap(\.self).joined(separator: " · ")
         months = visit.mealMonths(around: month) { Self.address(school, $0) }
         agreement = Routes.address("/canteen/schools/{school}/month/agreement", school, query: ["month": month.iso])
         unfinished = read.unfinished(visit)

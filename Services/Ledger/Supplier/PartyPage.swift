@@ -41,11 +41,7 @@ extension PartyPage {
                 .init(visit.tr("Supplier"), address(.supplier), isCurrent: chosen == .supplier),
                 .init(visit.tr("Payer"), address(.payer), isCurrent: chosen == .payer),
             ])
-        let common = [
-            form.field(inputs.name, party?.name), form.field(inputs.inn, party?.inn), form.field(inputs.kpp, party?.kpp),
-            form.field(inputs.account, party?.account), form.field(inputs.bic, party?.bic), form.field(inputs.bank, party?.bank),
-            form.field(inputs.city, party?.city), form.field(inputs.correspondent, party?.correspondent),
-        ]
+        let common: [Field] = inputs.details.fields(form, party?.details, isPayee: chosen == .supplier)
         let ofSupplier = [
             form.field(inputs.contract, party?.contract), form.field(inputs.vatPercent, party?.vatPercent),
             form.field(inputs.signer, party?.signer),
@@ -58,8 +54,9 @@ extension PartyPage {
 
 extension BankDetails {
     fileprivate var asPayer: SupplyParty {
-        SupplyParty(
-            side: .payer, name: payee, inn: inn ?? "", kpp: kpp ?? "", account: account, bank: bank, city: "", bic: bic,
+        let details: BankParty = BankParty(
+            name: payee, inn: inn ?? "", kpp: kpp ?? "", account: account, bank: bank, city: "", bic: bic,
             correspondent: correspondent == "0" ? "" : correspondent)
+        return SupplyParty(side: .payer, details: details)
     }
 }

@@ -13,10 +13,7 @@ struct PaymentForm {
         let month = Input.month("month", .tr("For the act of")).optional
         let amount = Input.sum("amount", .tr("Sum"), upTo: .mostWritten)
         let day = Input.day("day", .tr("Day of the payment")).within(days: -1830...0)
-        let number = Input.line("number", .tr("Number of the payment order"), maximumLength: 20).assisted(inputMode: "numeric")
-            .converted(
-                .tr("A number of up to six digits."),
-                read: { $0.groupedDigits.flatMap { Int($0) }.flatMap { (1...999_999).contains($0) ? $0 : nil } }, written: { "\($0)" })
+        let number: Input<Int> = .orderNumber
     }
 
     static let fields = Fields()
@@ -62,7 +59,7 @@ struct PaymentForm {
         let read = try await RecordedPayment(for: visit, database)
         guard read.reversal == nil else { throw Problem(.conflict, "This payment is reversed: it has no payment order.") }
         guard let order = read.order else { throw Problem(.conflict, "A payment order needs the details of supplier and payer.") }
-        return .download(order.bytes(madeOn: visit.today), name: "1c_to_kl.txt", type: "text/plain; charset=windows-1251")
+        return order.download(madeOn: visit.today)
     }
 }
 
@@ -84,6 +81,14 @@ struct RecordedPayment: Sendable {
     /// The payment order for the bank; nil while a side's details are missing.
     var order: PaymentOrder? {
         guard let payer = parties[.payer], let supplier = parties[.supplier] else { return nil }
-        return PaymentOrder(payment: payment, payer: payer, supplier: supplier)
+        let act: String? = payment.month.map { "по акту № \($0.iso) от \(($0.next.first - 1).dotted)" }
+        let what: String = act.map { "Оплата за питание обучающихся \($0)" } ?? "Аванс за питание обучающихся"
+        let contract: String = supplier.contract.isEmpty ? "" : ", договор \(supplier.contract)"
+        let vat: String? = supplier.vat(in: payment.amount).map {
+            "В том числе НДС \(supplier.vatPercent ?? 0)% - \($0) руб."
+        }
+        return PaymentOrder(
+            number: payment.number, day: payment.paidOn, amount: payment.amount, payer: payer.details,
+            payee: supplier.details, subject: what + contract, vat: vat ?? "Без НДС.")
     }
 }

@@ -48,7 +48,7 @@ extension SupplierPage {
         let unpaid = account.unpaid
         title = visit.tr("Payments to the supplier")
         back = Routes.address("/ledger/schools/{school}/month", school)
-        supplier = parties[.supplier]?.name
+        supplier = parties[.supplier]?.details.name
         debt = account.debt()
         debtTitle = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
         debtText = visit.money(debt.absolute)

@@ -40,7 +40,7 @@ extension SupplierPaymentPage {
         let ofOrder: [Fact] =
             read.order.map { order in
                 [
-                    Fact(name: visit.tr("Supplier"), value: "\(order.supplier.name), \(order.supplier.account)"),
+                    Fact(name: visit.tr("Supplier"), value: "\(order.payee.name), \(order.payee.account)"),
                     Fact(name: visit.tr("Payer"), value: "\(order.payer.name), \(order.payer.account)"),
                     Fact(name: visit.tr("Purpose of the payment"), value: order.purpose),
                 ]

@@ -52,7 +52,7 @@ extension SupplierStatementPage {
             ? (Routes.address("/ledger/schools/{school}/supplier", school), visit.tr("Payments to the supplier"))
             : (ActPage.address(school, last), visit.tr("The supplier's act"))
         address = Routes.address("/ledger/schools/{school}/supplier/statement", school)
-        period = [statement.contract.parties[.supplier]?.name, statement.period].compactMap(\.self).joined(separator: " · ")
+        period = [statement.contract.parties[.supplier]?.details.name, statement.period].compactMap(\.self).joined(separator: " · ")
         fields = [form.field(query.first, first, among: months), form.field(query.last, last, among: months)]
         unfinished = statement.unfinished
         (opening, openingText) = (statement.opening, visit.money(statement.opening))

@@ -28,7 +28,9 @@ struct SupplyContract: Sendable {
     }
 
     func facts(_ visit: Visit) -> [Paper.Block] {
-        func named(_ side: SupplyParty.Side) -> String? { parties[side].map { "\($0.name), \(visit.tr("INN")) \($0.inn)" } }
+        func named(_ side: SupplyParty.Side) -> String? {
+            parties[side].map { "\($0.details.name), \(visit.tr("INN")) \($0.details.inn)" }
+        }
         let facts: [(name: String, value: String?)] = [
             (visit.tr("Supplier"), named(.supplier) ?? String(repeating: "_", count: 40)), (visit.tr("Customer"), schoolName),
             (visit.tr("Payer"), named(.payer)), (visit.tr("Contract"), parties[.supplier]?.contract),

@@ -9,16 +9,7 @@ struct SupplyParty: Sendable, Equatable {
     }
 
     let side: Side
-    let name: String
-    let inn: String
-    /// The tax registration code (КПП); empty for a sole trader.
-    let kpp: String
-    let account: String
-    let bank: String
-    let city: String
-    let bic: String
-    /// The bank's correspondent account; empty for an account at the Bank of Russia.
-    let correspondent: String
+    let details: BankParty
     /// Who signs for the supplier. Like `contract` and `vatPercent`, it is not used for the payer.
     var signer: String = ""
     /// The contract's number and date: «№ 12 от 28.08.2026».
@@ -27,7 +18,7 @@ struct SupplyParty: Sendable, Equatable {
     var vatPercent: Int?
 
     /// The details that decide whose account a bank credits or debits.
-    var destination: [String] { [name, inn, account, bic, correspondent] }
+    var destination: [String] { [details.name, details.inn, details.account, details.bic, details.correspondent] }
 
     /// The VAT that a sum includes, to the nearest kopeck.
     func vat(in sum: Money) -> Money? {
@@ -41,8 +32,7 @@ struct SupplyParty: Sendable, Equatable {
 extension SupplyParty: Record {
     init(row: DatabaseRow) throws {
         try self.init(
-            side: Side(rawValue: row["side"]) ?? .supplier, name: row["name"], inn: row["inn"], kpp: row["kpp"], account: row["account"],
-            bank: row["bank"], city: row["city"], bic: row["bic"], correspondent: row["correspondent"], signer: row["signer"],
+            side: Side(rawValue: row["side"]) ?? .supplier, details: BankParty(row: row), signer: row["signer"],
             contract: row["contract"], vatPercent: row["vat_percent"])
     }
 }
@@ -54,19 +44,23 @@ extension Transaction {
     func supplyParties(of school: UUID, at moment: Date? = nil) throws -> [SupplyParty.Side: SupplyParty] {
         let parties = try records(
             """
-            select distinct on (side) side, name, inn, kpp, account, bank, city, bic, correspondent, signer, contract, vat_percent
+            select distinct on (side) side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo,
+                signer, contract, vat_percent
             from supply_party where school_id = \(school) order by side, changed_at > \(moment)::timestamptz, number desc
             """, as: SupplyParty.self)
         return Dictionary(parties.map { ($0.side, $0) }, uniquingKeysWith: { $1 })
     }
 
     func save(_ party: SupplyParty, of school: UUID, by person: UUID, at now: Date) throws {
+        let details: BankParty = party.details
         try execute(
             """
-            insert into supply_party
-                (school_id, side, name, inn, kpp, account, bank, city, bic, correspondent, signer, contract, vat_percent, changed_by, changed_at)
-            values (\(school), \(party.side.rawValue), \(party.name), \(party.inn), \(party.kpp), \(party.account), \(party.bank),
-                \(party.city), \(party.bic), \(party.correspondent), \(party.signer), \(party.contract), \(party.vatPercent), \(person), \(now))
+            insert into supply_party (school_id, side, name, inn, kpp, account, bank, city, bic, correspondent,
+                kbk, oktmo, signer, contract, vat_percent, changed_by, changed_at)
+            values (\(school), \(party.side.rawValue), \(details.name), \(details.inn), \(details.kpp),
+                \(details.account), \(details.bank), \(details.city), \(details.bic), \(details.correspondent),
+                \(details.kbk), \(details.oktmo), \(party.signer), \(party.contract), \(party.vatPercent),
+                \(person), \(now))
             """)
     }
 }

@@ -100,7 +100,9 @@ import Testing
                     "insert into closed_month (school_id, month, closed_at) values (\(school.school), \(school.october.first), \(school.now))"
                 )
                 let next = SupplyParty(
-                    side: .supplier, name: "ООО «Каша»", inn: "", kpp: "", account: "", bank: "", city: "", bic: "", correspondent: "")
+                    side: .supplier,
+                    details: BankParty(
+                        name: "ООО «Каша»", inn: "", kpp: "", account: "", bank: "", city: "", bic: "", correspondent: ""))
                 try tx.save(next, of: school.school, by: school.accountant, at: school.now + 60)
             }
             #expect(try await accountant.get(ActPage.address(school.school, school.october)).body.contains("ООО «Щи"))
