@@ -325,6 +325,8 @@ extension Permission {
     /// CE-11, CE-13: what a register has reserved and paid, and to which organisations; without names.
     public static let seeCertificateMoney = Permission(
         "seeCertificateMoney", wholeSchool: [.authorisedBody, .registerKeeper, .accountant, .socialPedagogue])
+    /// CE-11: close an organisation's monthly register, correct it, and record its payment.
+    public static let payCertificates = Permission("payCertificates", wholeSchool: [.authorisedBody, .accountant])
     /// CE-11: what certificates owe one's own organisation for a month.
     public static let seeOwnCertificateRegister = Permission("seeOwnCertificateRegister", wholeSchool: heads + [.curator, .accountant])
     /// Enter, invite, appoint and dismiss the people of a municipality.
@@ -356,6 +358,7 @@ extension Permission {
         announceVisitors, seeSchoolToday,
         keepOrders, changeYear, keepArchive, exportSchool,
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
+        payCertificates,
     ]
 
     /// Whether using it about a child is a look at the child (BY-10). Choosing one's own letters and reading one's own messages is

@@ -13,7 +13,9 @@ import Testing
 
     @Test("CE-1: the roles of a municipality open its certificates and its staff, and nothing of any school, class, group or child")
     func reach() {
-        let own: Set<Permission> = [.keepCertificates, .setCertificateTerms, .seeCertificateMoney, .keepMunicipalStaff]
+        let own: Set<Permission> = [
+            .keepCertificates, .setCertificateTerms, .seeCertificateMoney, .payCertificates, .keepMunicipalStaff,
+        ]
         for seed in 0..<5 as Range<UInt64> {
             var dice = SeededGenerator(seed: seed)
             var world = World(&dice)

@@ -16,9 +16,6 @@ struct MealCalendar: Sendable, Equatable {
     /// Days that have a menu.
     var served: Set<Day> = []
 
-    /// Days off of the Labour Code, article 112, for the days that the school's calendar does not cover.
-    private static let holidays: Set<String> = Set((1...8).map { "01-0\($0)" } + ["02-23", "03-08", "05-01", "05-09", "06-12", "11-04"])
-
     /// Whether the school's calendar or the kitchen marks a day as without meals; then nothing is cooked, menu or not.
     ///
     /// - Parameter schoolClass: Nil asks about the whole school.
@@ -30,7 +27,7 @@ struct MealCalendar: Sendable, Equatable {
     func hasMeals(_ day: Day) -> Bool {
         if isDayOff(day) { return false }
         if served.contains(day) || schoolDays.byCalendar(day) == true { return true }
-        return day.weekday <= 5 && day.month != 7 && day.month != 8 && !Self.holidays.contains(String(day.iso.suffix(5)))
+        return day.weekday <= 5 && day.month != 7 && day.month != 8 && !day.isPublicHoliday
     }
 
     static func of(_ school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> MealCalendar {
