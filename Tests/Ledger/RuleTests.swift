@@ -82,7 +82,7 @@ import Testing
         ]
         return MonthPicture(
             month: try #require(Month("2026-11")), statement: AccountStatement(opening: .roubles(50), lines: lines),
-            zone: .moscow, today: day(today), lunch: lunch.map(Money.roubles))
+            zone: .moscow, today: day(today), dailyCost: lunch.map(Money.roubles))
     }
 
     @Test("AC-05: each day has the balance of its end and what went and came, and a reversal takes its charge away")

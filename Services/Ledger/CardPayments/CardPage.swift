@@ -54,7 +54,7 @@ struct CardPage: Page {
 extension CardPage {
     private struct Reading: Sendable {
         let account: Account
-        let lunch: Money?
+        let purchases: [MoneyForecast.Purchase]
         let terms: CardTerms
         let details: BankDetails?
         let waiting: [WaitingCardPayment]
@@ -66,12 +66,12 @@ extension CardPage {
         let read = try await database.read { tx -> Reading? in
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
             return try Reading(
-                account: account, lunch: tx.usualLunch(of: account.id), terms: tx.cardTerms(of: account.schoolID),
+                account: account, purchases: tx.recentPurchases(of: account.id), terms: tx.cardTerms(of: account.schoolID),
                 details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child))
         }
         guard let read else { throw Problem.notFound }
         let (account, terms) = (read.account, read.terms)
-        let purse = Purse(account, lunch: read.lunch, for: visit)
+        let purse = Purse(account, purchases: read.purchases, for: visit)
         let form = try await FormRenderer(for: visit, errors: wrong)
         let typed = form.reader?[CardInputs.amount] ?? visit.query(CardInputs.amount) ?? ""
         let sum = Self.amount(typed)
@@ -148,11 +148,11 @@ struct CardPaymentPage: Page {
 extension CardPaymentPage {
     /// - Parameter goesToAcquirer: The payer has not been at the bank yet.
     init(_ payment: CardPayment, goesToAcquirer: Bool, for visit: Visit, _ database: Database) async throws {
-        let read = try await database.read { tx -> (Account, Money?)? in
+        let read = try await database.read { tx -> (Account, [MoneyForecast.Purchase])? in
             guard let account = try tx.account(of: payment.child, at: visit.now) else { return nil }
-            return (account, try tx.usualLunch(of: account.id))
+            return (account, try tx.recentPurchases(of: account.id))
         }
-        guard let (account, lunch) = read else { throw Problem.notFound }
+        guard let (account, purchases) = read else { throw Problem.notFound }
         let isChecking = payment.state == .open && !goesToAcquirer
         let (heading, sentence) =
             isChecking
@@ -166,7 +166,7 @@ extension CardPaymentPage {
             payAt: payment.state == .open ? payment.payAt : nil,
             again: isTrouble && account.isOpen
                 ? Routes.address("/ledger/children/{child}/top-up", payment.child, query: ["amount": payment.amount.typed]) : nil,
-            purse: Purse(account, lunch: lunch, for: visit))
+            purse: Purse(account, purchases: purchases, for: visit))
     }
 }
 

@@ -98,16 +98,16 @@ extension CashOutPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (account, lunch, requests) = try await database.read { tx in
+        let (account, purchases, requests) = try await database.read { tx in
             (
-                try tx.account(of: child, at: visit.now), try tx.usualLunch(of: Account.id(of: child)),
+                try tx.account(of: child, at: visit.now), try tx.recentPurchases(of: Account.id(of: child)),
                 try tx.cashOuts(.account(Account.id(of: child)))
             )
         }
         guard let account else { throw Problem.notFound }
         let path = Routes.address("/ledger/children/{child}/cash-outs", child)
         self.init(
-            title: visit.tr("Take money back"), purse: Purse(account, lunch: lunch, for: visit),
+            title: visit.tr("Take money back"), purse: Purse(account, purchases: purchases, for: visit),
             id: form.token,
             action: path, available: account.available,
             amount: form.field(

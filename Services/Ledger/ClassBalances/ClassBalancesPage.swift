@@ -16,9 +16,9 @@ struct ClassBalancesPage: Page {
         let balanceText: String
         /// What the child can spend of it, where that is less.
         let freeText: String?
-        /// How long it lasts; nil where no lunch was bought yet and there is money.
+        /// How long it lasts; nil where nothing was paid lately and there is money.
         let state: String?
-        /// A debt, or not enough for a lunch.
+        /// A debt, or not enough for a day's meals with the class.
         let isShort: Bool
     }
 
@@ -47,11 +47,15 @@ extension ClassBalancesPage {
             guard let chosen else { return (classes, nil, []) }
             let pupils = try Directory.pupils(of: chosen.id, in: tx)
             let accounts = try tx.accounts(.children(pupils.map(\.id)), at: visit.now)
-            let lunches = try tx.usualLunches(of: accounts.map(\.id))
+            let purchases = try tx.recentPurchases(ofEach: accounts.map(\.id))
             let numbers = Dictionary(pupils.map { ($0.id, $0.rosterNumber) }, uniquingKeysWith: { first, _ in first })
             return (
                 classes, chosen,
-                accounts.filter(\.isOpen).map { Row(account: $0, lunch: lunches[$0.id], rosterNumber: numbers[$0.personID] ?? nil) }
+                accounts.filter(\.isOpen).map {
+                    Row(
+                        account: $0, forecast: $0.forecast(by: purchases[$0.id] ?? []),
+                        rosterNumber: numbers[$0.personID] ?? nil)
+                }
             )
         }
         if asked != nil, chosen == nil { throw Problem.notFound }
@@ -77,18 +81,17 @@ extension ClassBalancesPage {
 
     private struct Row: Sendable {
         let account: Account
-        let lunch: Money?
+        let forecast: MoneyForecast?
         let rosterNumber: String?
 
         func words(_ visit: Visit) -> String? {
             if account.balance < .zero { return visit.tr("in debt") }
             if account.free <= .zero { return visit.tr("no money") }
-            guard let lunch, lunch > .zero else { return nil }
-            let count = Int(account.free.kopecks / lunch.kopecks)
-            return count == 0 ? visit.tr("less than a lunch") : visit.trn(count, "for one lunch", "for %d lunches")
+            guard let days = forecast?.schoolDays else { return nil }
+            return days == 0 ? visit.tr("less than a day") : visit.trn(days, "for %d school day", "for %d school days")
         }
 
-        var isShort: Bool { account.balance < .zero || lunch.map { account.free < $0 } ?? (account.free <= .zero) }
+        var isShort: Bool { account.free <= .zero || forecast?.shortfall != nil }
     }
 }
 

@@ -56,7 +56,7 @@ struct Purse: Encodable, Sendable, Equatable {
 }
 
 extension Purse {
-    init(_ account: Account, lunch: Money?, for visit: Visit) {
+    init(_ account: Account, purchases: [MoneyForecast.Purchase], for visit: Visit) {
         let claim = visit.viewer.children.first { $0.id == account.personID }
         let figure = visit.format.parts(account.balance)
         let rule = account.limit
@@ -65,7 +65,7 @@ extension Purse {
             accountNumber: account.number, accountNumberText: account.number.spacedNumber, pupilCode: account.pupilCode,
             isOpen: account.isOpen, balance: account.balance, balanceWhole: figure.whole, balanceRest: figure.rest,
             balanceText: visit.money(account.balance), isDebt: account.balance < .zero,
-            lead: visit.howLongItLasts(account, lunch: lunch), held: account.held, free: account.free,
+            lead: visit.howLongItLasts(account, purchases: purchases), held: account.held, free: account.free,
             freeText: visit.money(account.free), heldText: visit.whatIsHeld(account), spentToday: account.spentToday,
             spentTodayText: visit.money(account.spentToday),
             limit: rule.limit.map { limit in

@@ -16,9 +16,9 @@ extension Visit {
         return tr("%@ can be spent; %@.", money(account.free), parts.joined(separator: "; "))
     }
 
-    /// One or two sentences under the balance: for how many lunches it is enough, and what of it is held. Nil when
+    /// A few sentences under the balance: for how many school days it is enough, and what of it is held. Nil when
     /// nothing can be said.
-    func howLongItLasts(_ account: Account, lunch: Money?) -> String? {
+    func howLongItLasts(_ account: Account, purchases: [MoneyForecast.Purchase]) -> String? {
         var sentences: [String] = []
         if account.balance < .zero {
             sentences.append(tr("The account is in debt: lunches were given out without a connection. The next top-up covers it."))
@@ -26,11 +26,12 @@ extension Visit {
             sentences.append(tr("The account is empty."))
         } else if !account.isOpen {
             sentences.append(tr("The pupil has left the school. The family can ask for the rest to be paid back."))
-        } else if let lunch, lunch > .zero {
-            let count = Int(max(.zero, account.free).kopecks / lunch.kopecks)
+        } else if let forecast = account.forecast(by: purchases) {
             sentences.append(
-                count == 0
-                    ? tr("Not enough for a lunch.") : trn(count, "Enough for one lunch.", "Enough for %d lunches."))
+                forecast.schoolDays == 0
+                    ? tr("Not enough for a school day.")
+                    : trn(forecast.schoolDays, "Enough for %d school day.", "Enough for %d school days."))
+            sentences.append(tr("A day costs you about %@.", money(forecast.dailyCost)))
         }
         if let held = whatIsHeld(account) { sentences.append(held) }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")

@@ -40,19 +40,19 @@ struct MonthPicture: Equatable {
     let days: [DaySums]
     /// Nil when the month is over or has not come.
     let today: Day?
-    /// The price of a usual lunch; nil when none is known, and then nothing is foretold.
-    let lunch: Money?
+    /// What the family pays for a school day; nil when that is not known, and then nothing is foretold.
+    let dailyCost: Money?
     /// What of today's balance is on its way out of the account: it pays for no lunch.
     let leaving: Money
     /// Whether each coming day is a school day; one that it lacks is so from Monday to Friday.
     var schoolDays: [Day: Bool] = [:]
 
     /// Adds up a month's lines.
-    init(month: Month, statement: AccountStatement, zone: SchoolZone, today: Day, lunch: Money?, leaving: Money = .zero) {
+    init(month: Month, statement: AccountStatement, zone: SchoolZone, today: Day, dailyCost: Money?, leaving: Money = .zero) {
         self.month = month
         self.leaving = leaving
         self.today = Month(of: today) == month ? today : nil
-        self.lunch = lunch
+        self.dailyCost = dailyCost
         var days = Array(repeating: DaySums(), count: month.length)
         for line in statement.lines.reversed() {
             guard let balance = line.balance else { continue }
@@ -79,17 +79,17 @@ struct MonthPicture: Equatable {
         let until: (Day) -> String
     }
 
-    /// The last day on which a usual lunch can still be paid, when one is bought every school day from tomorrow on;
+    /// The last day that can still be paid, when every school day from tomorrow on costs the usual;
     /// nil when nothing is known, nothing can be paid or the month ends first.
     var lastsUntil: Day? {
-        guard let today, let lunch, lunch > .zero, var left = freeToday else { return nil }
+        guard let today, let dailyCost, dailyCost > .zero, var left = freeToday else { return nil }
         var day = today
         var last: Day?
-        while left >= lunch {
+        while left >= dailyCost {
             day = day.adding(days: 1)
             guard Month(of: day) == month else { return nil }
             guard isSchoolDay(day) else { continue }
-            left -= lunch
+            left -= dailyCost
             last = day
         }
         return last
@@ -210,15 +210,15 @@ struct MonthPicture: Equatable {
     }
 
     private func forecast(_ scale: Scale, _ words: Words) -> String {
-        guard let today, let lunch, lunch > .zero, var left = freeToday, left >= lunch else { return "" }
+        guard let today, let dailyCost, dailyCost > .zero, var left = freeToday, left >= dailyCost else { return "" }
         var drawing = ""
         var day = today.adding(days: 1)
         while Month(of: day) == month {
             let place = month.first.days(until: day)
             if isSchoolDay(day) {
-                guard left >= lunch else { break }
+                guard left >= dailyCost else { break }
                 let from = scale.y(left)
-                left -= lunch
+                left -= dailyCost
                 drawing += foreseen(place, place, from, scale.y(left))
             }
             drawing += foreseen(place, place + 1, scale.y(left), scale.y(left))

@@ -121,7 +121,7 @@ extension StatementPage {
         let account: Account
         let filter: StatementFilter
         let statement: AccountStatement
-        let lunch: Money?
+        let purchases: [MoneyForecast.Purchase]
         let roles: [UUID: Role]
         /// Children of transfers whose money is open to the reader too, by their accounts.
         let others: [UUID: Account]
@@ -140,13 +140,13 @@ extension StatementPage {
     }
 
     init(_ read: Reading, for visit: Visit) {
-        var purse = Purse(read.account, lunch: read.lunch, for: visit)
+        var purse = Purse(read.account, purchases: read.purchases, for: visit)
         purse.categories = read.categories
         let filter = read.filter
         var picture = filter.month.map {
             MonthPicture(
-                month: $0, statement: read.statement, zone: read.account.zone, today: read.account.today, lunch: read.lunch,
-                leaving: read.account.holds.leaving)
+                month: $0, statement: read.statement, zone: read.account.zone, today: read.account.today,
+                dailyCost: read.account.forecast(by: read.purchases)?.dailyCost, leaving: read.account.holds.leaving)
         }
         picture?.schoolDays = read.schoolDays
         let days = StatementRows(read, visit).days()
@@ -240,12 +240,12 @@ extension StatementPage.Reading {
             let accounts = open.isEmpty && receivers.isEmpty
                 ? [] : try tx.accounts(.children(Array(open.union(receivers))), at: visit.now)
             let requests = try tx.refundRequests(.charges(statement.charges, of: account.id))
-            let (lunch, hasSubsidies) = try tx.usualLunchAndSubsidies(of: account.id)
+            let (purchases, hasSubsidies) = try tx.recentPurchasesAndSubsidies(of: account.id)
             let seesGrounds = powers.may(.seeBenefitGrounds, child)
             let categories = try ChildCategory.of(
                 [account], titled: seesGrounds ? [child] : [], represented: powers.may(.representChild, child) ? [child] : [], visit, in: tx)
             return StatementPage.Reading(
-                account: account, filter: filter, statement: statement, lunch: lunch, roles: roles,
+                account: account, filter: filter, statement: statement, purchases: purchases, roles: roles,
                 others: Dictionary(
                     accounts.filter { open.contains($0.personID) }.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
                 requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: powers.may(.setLimit, child),
@@ -254,7 +254,7 @@ extension StatementPage.Reading {
                 hasSubsidies: hasSubsidies, categories: categories[child] ?? [],
                 seesCertificate: powers.may(.seeCertificate, child),
                 seesPurchases: powers.may(.seePurchases, child), seesGrounds: seesGrounds,
-                schoolDays: lunch != nil && filter.month == Month(of: account.today)
+                schoolDays: !purchases.isEmpty && filter.month == Month(of: account.today)
                     ? try tx.schoolDays(of: child, at: account.schoolID, in: account.today...filter.last) : [:])
         }
         guard let read else { return nil }

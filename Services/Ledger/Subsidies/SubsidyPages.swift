@@ -115,7 +115,7 @@ struct ChildSubsidiesPage: Page {
 extension ChildSubsidiesPage {
     private struct Reading: Sendable {
         let account: Account?
-        let lunch: Money?
+        let purchases: [MoneyForecast.Purchase]
         let subsidies: [Subsidy]
         let movements: [SubsidyMovement]
         let seesPurchases: Bool
@@ -127,7 +127,7 @@ extension ChildSubsidiesPage {
         let read = try await database.read { tx in
             let subsidies = try tx.subsidies(.child(child))
             return try Reading(
-                account: tx.account(of: child, at: visit.now), lunch: tx.usualLunch(of: Account.id(of: child)), subsidies: subsidies,
+                account: tx.account(of: child, at: visit.now), purchases: tx.recentPurchases(of: Account.id(of: child)), subsidies: subsidies,
                 movements: tx.subsidyMovements(of: subsidies.map(\.id), most: 60), seesPurchases: visit.may(.seePurchases, child, in: tx),
                 seesGrounds: visit.may(.seeBenefitGrounds, child, in: tx))
         }
@@ -139,7 +139,7 @@ extension ChildSubsidiesPage {
         }
         let bySubsidy = Dictionary(grouping: shown, by: \.subsidy)
         self.init(
-            title: visit.tr("Subsidies"), purse: Purse(account, lunch: read.lunch, for: visit),
+            title: visit.tr("Subsidies"), purse: Purse(account, purchases: read.purchases, for: visit),
             subsidies: read.subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], seesGrounds: read.seesGrounds, for: visit) },
             isEmpty: read.subsidies.isEmpty)
     }

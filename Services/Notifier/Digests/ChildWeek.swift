@@ -172,12 +172,6 @@ struct ChildWeek: Sendable {
             return !notes.contains { $0.covers(entry.lessonNumber, on: notice.day) }
         }
     }
-
-    /// What the meals with the class cost on the week's last day that had any.
-    var mealsOfDay: Money? {
-        let meals = standing.filter { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
-        return meals.map(\.day).max().map { last in meals.filter { $0.day == last }.compactMap(\.listedAmount).total }
-    }
 }
 
 extension ChildWeek.Subject {

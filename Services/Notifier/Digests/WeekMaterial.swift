@@ -101,12 +101,12 @@ struct WeekMaterial: Sendable {
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
-        own = try Self.own(of: children, groups, week: week, ahead: from...until, readers: readers, in: tx)
+        own = try Self.own(of: children, groups, week: week, ahead: from...until, sentOn: day, readers: readers, in: tx)
     }
 
     private static func own(
-        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], week: ClosedRange<Day>, ahead: ClosedRange<Day>, readers: [UUID],
-        in tx: borrowing Transaction
+        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], week: ClosedRange<Day>, ahead: ClosedRange<Day>,
+        sentOn day: Day, readers: [UUID], in tx: borrowing Transaction
     ) throws -> [UUID: Own] {
         let places = children.flatMap { child in (groups[child.id] ?? [:]).keys.map { (child: child.id, group: $0) } }
         let rows = try tx.records(
@@ -127,15 +127,19 @@ struct WeekMaterial: Sendable {
                     select h.* from homework_task h
                     where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
+                \(StoredFacts.recentPurchases(of: "c.id", upTo: day)) as purchases,
                 array(select guardian_id from legal where child_id = c.id) as representatives
             from unnest(\(children.map(\.id)), \(children.map(\.classID))) as c (id, class_id)
             left join lateral (select * from child_account where child_id = c.id offset 0) a on true
             """
         ) { row -> (UUID, Own) in
             let held = try row["held_kopecks", as: Money?.self] ?? .zero
+            let purchases: [MoneyForecast.Purchase] = try row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value
             let own = try Own(
                 account: row["balance_kopecks", as: Money?.self].map {
-                    ChildDay.Account(balance: $0, held: held, limit: nil, spent: .zero)
+                    ChildDay.Account(
+                        balance: $0, held: held, limit: nil, spent: .zero,
+                        forecast: MoneyForecast(free: $0 - held, purchases: purchases, today: day))
                 },
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
                 notes: row["notes", as: JSON<[Note]>?.self]?.value ?? [], tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],

@@ -92,9 +92,9 @@ struct WeekWords {
 
     private var lackOfMoney: LetterWeek.Action? {
         guard let free = week.account?.free else { return nil }
-        if let meals = week.mealsOfDay, free < meals {
+        if let shortfall = week.account?.forecast?.shortfall {
             return LetterWeek.Action(
-                text: words.tr("%@ short", format.money(meals - free)), note: words.tr("for the meals of the next school day"), link: topUp)
+                text: words.tr("%@ short", format.money(shortfall)), note: words.tr("for the meals of the next school day"), link: topUp)
         }
         if free < .zero { return LetterWeek.Action(text: words.tr("the account is overdrawn"), note: format.money(free), link: topUp) }
         guard case .lowBalance(_, let threshold)? = notices.last(where: { $0.kind == .lowBalance })?.facts, free < threshold else {
@@ -299,7 +299,7 @@ struct WeekWords {
     var purse: LetterWeek.Purse? {
         let spent = spent
         guard week.account != nil || spent != nil else { return nil }
-        let outlook = week.account.map { words.outlook(of: $0, mealsOfDay: week.mealsOfDay) }
+        let outlook = week.account.map { words.outlook(of: $0) }
         let notes = outlook?.notes.joined(separator: "; ") ?? ""
         return LetterWeek.Purse(
             balance: week.account.map { format.money($0.balance) }, isAlarm: outlook?.isAlarm ?? false,

@@ -13,6 +13,8 @@ struct ChildDay: Sendable {
         let held: Money
         let limit: Money?
         let spent: Money
+        /// How long it lasts; nil where the family has lately paid nothing.
+        let forecast: MoneyForecast?
 
         var free: Money { balance - held }
     }
@@ -42,8 +44,6 @@ struct ChildDay: Sendable {
     let next: Coming?
     let nextSchoolDay: Day?
     let account: Account?
-    /// What the last school day's meals cost by the class's request; nil when none is known.
-    let mealsOfDay: Money?
     /// Homework for the next school day, by subject.
     let homework: [(subject: String, text: String)]
     /// What hangs on its tasks, in the same order.
@@ -120,9 +120,12 @@ struct ChildDay: Sendable {
             next = nil
         }
         account = sharing.money && !sharing.isPupil && modules.has(.wallet)
-            ? material.account(of: child.id).map { Account(balance: $0.balance, held: $0.held, limit: $0.limit, spent: $0.day == day ? $0.spent : .zero) }
+            ? material.account(of: child.id).map {
+                Account(
+                    balance: $0.balance, held: $0.held, limit: $0.limit, spent: $0.day == day ? $0.spent : .zero,
+                    forecast: material.forecast(of: child.id))
+            }
             : nil
-        mealsOfDay = material.mealsOfDay(of: child.id)
     }
 
     // MARK: - Where the child is

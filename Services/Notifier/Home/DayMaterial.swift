@@ -33,7 +33,7 @@ struct DayMaterial: Sendable {
     /// What is known of one child beside his notices and his timetable.
     private struct Standing: Sendable {
         let account: Account?
-        let meals: Money?
+        let purchases: [MoneyForecast.Purchase]
         let absences: [WhenAbsenceIsTold.Lessons]
         let comingAbsence: Day?
     }
@@ -169,11 +169,7 @@ struct DayMaterial: Sendable {
             select wanted.id, a.balance_kopecks, a.held_kopecks, a.daily_limit_kopecks, a.spent_kopecks, a.day,
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
-                (select sum(\(StoredFacts.purchaseKopecks))::bigint from notice n
-                where n.child_id = wanted.id and not n.ended and \(StoredFacts.isClassMeal) and n.day = (
-                    select last.day from notice last where last.child_id = wanted.id and not last.ended
-                        and \(StoredFacts.isClassMeal) and last.day > \(day.adding(days: -30))
-                    order by last.day desc limit 1)) as meals
+                \(StoredFacts.recentPurchases(of: "wanted.id", upTo: day)) as purchases
             from unnest(\(children)) as wanted (id) left join child_account a on a.child_id = wanted.id
             """
         ) { row -> (UUID, Standing) in
@@ -183,7 +179,9 @@ struct DayMaterial: Sendable {
                     day: row["day"])
             }
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
-            let standing = try Standing(account: account, meals: row["meals"], absences: absences, comingAbsence: row["coming_absence"])
+            let standing = try Standing(
+                account: account, purchases: row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value,
+                absences: absences, comingAbsence: row["coming_absence"])
             return try (row["id"], standing)
         }
         return Dictionary(rows, uniquingKeysWith: { first, _ in first })
@@ -224,8 +222,11 @@ struct DayMaterial: Sendable {
     }
 
     func account(of child: UUID) -> Account? { standings[child]?.account }
-    /// What the last school day's meals cost by the class's request; nil when none is known.
-    func mealsOfDay(of child: UUID) -> Money? { standings[child]?.meals }
+    /// How long the money on his account lasts; nil where the family has lately paid nothing.
+    func forecast(of child: UUID) -> MoneyForecast? {
+        guard let standing = standings[child], let account = standing.account else { return nil }
+        return MoneyForecast(free: account.balance - account.held, purchases: standing.purchases, today: day)
+    }
     func zone(of school: UUID) -> SchoolZone { zones[school] ?? .moscow }
     func modules(of school: UUID) -> ConnectedModules { modules[school] ?? ConnectedModules([]) }
 }

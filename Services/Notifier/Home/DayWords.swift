@@ -66,27 +66,24 @@ extension Words {
         !day.isToday || zone.timeOfDay(of: day.now) >= first.startsAt
     }
 
-    /// Returns notes on how many days of meals an account covers, and whether it is too low.
-    func outlook(of account: ChildDay.Account, mealsOfDay: Money?) -> (notes: [String], isAlarm: Bool) {
+    /// Returns notes on how many school days an account covers, and whether it is too low.
+    func outlook(of account: ChildDay.Account) -> (notes: [String], isAlarm: Bool) {
         var notes: [String] = []
         if account.held > .zero {
             notes.append(tr("%@ can be spent, %@ is held", format.money(account.free), format.money(account.held)))
         }
-        var isAlarm = account.free < .zero
-        if let meals = mealsOfDay, meals > .zero {
-            isAlarm = account.free < meals
-            notes.append(
-                isAlarm
-                    ? tr("not enough for the next school day: %@ more is needed", format.money(meals - account.free))
-                    : trn(Int(account.free.kopecks / meals.kopecks), "enough for one day of meals", "enough for %d days of meals"))
+        if let shortfall = account.forecast?.shortfall {
+            notes.append(tr("not enough for the next school day: %@ more is needed", format.money(shortfall)))
+        } else if let forecast = account.forecast, account.free >= .zero {
+            notes.append(lasts(forecast))
         }
-        return (notes, isAlarm)
+        return (notes, account.free < .zero || account.forecast?.shortfall != nil)
     }
 
     /// What is on the account and how far it goes; nil where the reader sees no money.
     func account(of day: ChildDay) -> AccountWords? {
         guard let account = day.account else { return nil }
-        let outlook = outlook(of: account, mealsOfDay: day.mealsOfDay)
+        let outlook = outlook(of: account)
         var notes = outlook.notes
         if let limit = account.limit {
             // No limit leaves more than the account has.

@@ -90,7 +90,7 @@ extension KidBrief {
         }
         purse = day.account.map {
             Purse(
-                outlook: Self.outlook($0, day.mealsOfDay, words) ?? Self.purchases(day, words),
+                outlook: Self.outlook($0, words) ?? Self.purchases(day, words),
                 address: Routes.address("/ledger/children/{child}/statement", id))
         }
         showsGlance = !marks.isEmpty || purse != nil
@@ -112,14 +112,13 @@ extension KidBrief {
         statisticsPage = day.hasStatistics ? Routes.address("/journal/children/{child}/statistics", id) : nil
     }
 
-    private static func outlook(_ account: ChildDay.Account, _ meals: Money?, _ words: Words) -> String? {
+    private static func outlook(_ account: ChildDay.Account, _ words: Words) -> String? {
         if account.free < .zero { return words.tr("overdrawn") }
-        guard let meals, meals > .zero else { return account.held > .zero ? words.tr("%@ is held", words.format.money(account.held)) : nil }
-        guard account.free >= meals else { return words.tr("less than a day’s meals") }
-        return words.trn(Int(account.free.kopecks / meals.kopecks), "lasts %d day", "lasts %d days")
+        if let forecast = account.forecast { return words.lasts(forecast) }
+        return account.held > .zero ? words.tr("%@ is held", words.format.money(account.held)) : nil
     }
 
-    /// What the day's purchases cost; it stands under the balance of a child who does not eat with his class.
+    /// What the day's purchases cost; it stands under a balance of which nothing can be foretold.
     private static func purchases(_ day: ChildDay, _ words: Words) -> String? {
         let sum = day.notices.filter { $0.kind == .purchase }.compactMap(\.listedAmount).reduce(Money.zero, +)
         return day.showsAmounts && sum > .zero ? words.tr("purchases: %@", words.format.money(sum)) : nil

@@ -41,10 +41,12 @@ extension WaitsForReader {
         if kid.isAlarm {
             let overdrawn = words.tr("the account is overdrawn")
             let note = kid.moneyNote.isEmpty ? overdrawn : kid.moneyNote
-            guard let meals = day.mealsOfDay, meals > .zero else { return waits(note, overdrawn, words.format.money(free)) }
+            guard let shortfall = day.account?.forecast?.shortfall else {
+                return waits(note, overdrawn, words.format.money(free))
+            }
             let when = day.nextDayOfMeals.map { words.when($0, seenFrom: day.zone.day(of: day.now)) }
             return waits(
-                note, words.tr("%@ short", words.format.money(meals - free)),
+                note, words.tr("%@ short", words.format.money(shortfall)),
                 when.map { words.tr("for meals %@", $0) } ?? words.tr("for a day’s meals"))
         }
         guard let below, free < below else { return nil }

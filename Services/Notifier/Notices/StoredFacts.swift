@@ -233,6 +233,21 @@ extension StoredFacts {
     /// The amount of a `purchase`; null where it is damaged, so that neither the cast nor a sum fails the statement.
     static let purchaseKopecks: SQL = "case when (facts -> 'amount')::text ~ '^-?[0-9]{1,15}$' then (facts ->> 'amount')::bigint end"
 
+    /// A JSON list of `MoneyForecast.Purchase`: what a family paid on the latest days with purchases, up to a day.
+    static func recentPurchases(of child: SQL, upTo day: Day) -> SQL {
+        """
+        (select coalesce(jsonb_agg(jsonb_build_object('day', day, 'share', share, 'isClassMeal', is_class_meal)), '[]')
+        from (
+            select day, coalesce(\(purchaseKopecks), 0) as share, coalesce(\(isClassMeal), false) as is_class_meal
+            from notice where child_id = \(child) and kind = 'purchase' and not ended and day = any(array(
+                select distinct day from notice
+                where child_id = \(child) and kind = 'purchase' and not ended
+                    and day > \(day - MoneyForecast.horizon) and day <= \(day)
+                order by day desc limit \(MoneyForecast.countedDays + 1)))
+        ) purchases)
+        """
+    }
+
     /// An `absence` from one lesson for which the register has no reason.
     static let isUnexcused: SQL = "(kind = 'absence' and facts ->> 'value' = 'absent')"
 

@@ -93,6 +93,12 @@ struct Words: Sendable {
         return line(notice, isWoman: isWoman, showsMoney: true) + ((notice.mark?.value ?? sum).map { ": \($0)" } ?? "")
     }
 
+    /// «хватит на 12 учебных дней».
+    func lasts(_ forecast: MoneyForecast) -> String {
+        guard forecast.schoolDays > 0 else { return tr("not enough for a school day") }
+        return trn(forecast.schoolDays, "enough for %d school day", "enough for %d school days")
+    }
+
     /// What an organisation of supplementary education has decided.
     private func enrolment(_ state: EnrolmentState, _ programme: String, objectionUntil: Day?) -> String {
         let last = objectionUntil.map { format.date($0) } ?? ""

@@ -53,7 +53,7 @@ import Web
             let page = try await tutor.get("/ledger/class-balances")
             #expect(page.status == .ok && !page.body.contains("[[") && !page.body.contains("{{"))
             #expect(page.body.contains("7\u{a0}«Б»") && page.body.contains("Денег мало у 1 ребёнка.") && page.body.contains("№ 1"))
-            #expect(page.body.contains("меньше чем на обед") && page.body.contains("на 3 обеда") && page.body.contains("150,00"))
+            #expect(page.body.contains("меньше чем на день") && page.body.contains("на 3 учебных дня") && page.body.contains("150,00"))
             let (short, enough) = (try #require(page.body.range(of: "0270\u{a0}000\u{a0}002")), try #require(page.body.range(of: "0270\u{a0}000\u{a0}001")))
             #expect(short.lowerBound < enough.lowerBound)
             for words in ["Маша", "Егор", "0270\u{a0}000\u{a0}003", "8\u{a0}«А»", eightA.text] { #expect(!page.body.contains(words), "\(words)") }

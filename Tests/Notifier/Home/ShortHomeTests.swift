@@ -105,7 +105,7 @@ import Web
         for (roubles, daysAgo) in [(45, 0), (32, 0), (90, 1)] as [(Int64, Int)] { try await buy(roubles, .personal, daysAgo: daysAgo) }
         #expect(try await page(school.mother).contains("<small>покупки на 77\u{a0}₽</small>"))
         try await buy(128, .collective, daysAgo: 1)
-        #expect(try await page(school.mother).contains(/<small>хватит на 3\sдня</))
+        #expect(try await page(school.mother).contains(/<small>хватит на 3\sучебных дня</))
     }
 
     @Test("homework is for the next school day, which after holidays has its date; names are declined") func homework() async throws {
