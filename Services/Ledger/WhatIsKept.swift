@@ -30,6 +30,7 @@ enum WhatIsKept {
         KeptTable("charge", about: ["person_id"], where: charged, .kept(books)),
         KeptTable("transfer", about: [], where: ofAccount, .kept(books)),
         KeptTable("budget_part", about: [], where: ofAccount, .kept(books)),
+        KeptTable("correction", about: [], merely: ["made_by"], hides: ["reason"], where: ofAccount, .kept(books)),
         KeptTable("meal_entitlement", about: ["person_id"], .deleted),
         KeptTable("limit_change", about: [], where: ofAccount, .kept(books)),
         KeptTable("refund_request", about: [], where: ofAccount, .kept(books)),

@@ -179,10 +179,13 @@ public struct MealEntitlementEnding: Event {
 public struct MealCover: Codable, Sendable, Equatable {
     public let categoryID: UUID
     public let rate: Money
+    /// True for a category by grade.
+    public let isByGrade: Bool?
 
-    public init(categoryID: UUID, rate: Money) {
+    public init(categoryID: UUID, rate: Money, isByGrade: Bool? = nil) {
         self.categoryID = categoryID
         self.rate = rate
+        self.isByGrade = isByGrade
     }
 }
 
@@ -190,7 +193,7 @@ public struct MealCover: Codable, Sendable, Equatable {
 public struct CoveredPortion: Codable, Sendable, Equatable {
     public let meal: String
     public let price: Money
-    /// The categories that may pay; the one that can pay most does, and of equals the first.
+    /// The categories that may pay: one by grade that has paid nothing that day, else the one that can pay most.
     public let covers: [MealCover]
 
     public init(meal: String, price: Money, covers: [MealCover]) {
@@ -217,7 +220,7 @@ public struct MealBenefit: Codable, Sendable, Equatable {
     }
 
     static var example: MealBenefit {
-        let cover = MealCover(categoryID: Example.mealCategory, rate: Money(kopecks: 8_200))
+        let cover = MealCover(categoryID: Example.mealCategory, rate: Money(kopecks: 8_200), isByGrade: true)
         return MealBenefit(
             schoolID: Example.school, grade: 7, portions: [CoveredPortion(meal: "lunch", price: Money(kopecks: 10_450), covers: [cover])])
     }

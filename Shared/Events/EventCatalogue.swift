@@ -32,6 +32,7 @@ public enum EventCatalogue {
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
+                MealsRecounted.self,
             ]),
         Publisher(
             service: "canteen",

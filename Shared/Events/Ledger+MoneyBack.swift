@@ -23,11 +23,13 @@ public struct RefundPosted: Event {
     public let month: Day?
     /// What of the amount went back to the budget.
     public let budget: [BudgetPart]?
+    /// The lines of the charge that it gives back; nil where it names none.
+    public let lines: [RefundedLine]?
 
     public init(
         refundID: UUID, chargeID: UUID, saleID: UUID, personID: UUID, amount: Money, kind: PurchaseKind, what: String,
         reason: String, askedBy: UUID, confirmedBy: UUID, postedAt: Date, account: AccountState,
-        month: Day? = nil, budget: [BudgetPart]? = nil
+        month: Day? = nil, budget: [BudgetPart]? = nil, lines: [RefundedLine]? = nil
     ) {
         self.refundID = refundID
         self.chargeID = chargeID
@@ -43,6 +45,7 @@ public struct RefundPosted: Event {
         self.account = account
         self.month = month
         self.budget = budget
+        self.lines = lines
     }
 
     public var aggregate: UUID { chargeID }
@@ -52,7 +55,7 @@ public struct RefundPosted: Event {
             refundID: Example.refund, chargeID: Example.charge, saleID: Example.sale, personID: Example.child,
             amount: Money(kopecks: 4_500), kind: .personal, what: "Обед № 2", reason: "Пробили дважды",
             askedBy: Example.guardian, confirmedBy: Example.cashier, postedAt: Example.moment, account: .example,
-            month: Example.month, budget: [.example])
+            month: Example.month, budget: [.example], lines: [RefundedLine(line: 0, amount: Money(kopecks: 4_500))])
     }
 }
 

@@ -29,7 +29,8 @@ import Testing
             "Supplementary", "GroupPages", "NewYear", "Moves", "Lists", "Exchange",
         ],
         "Ledger": [
-            "Books", "Calendar", "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
+            "Books", "Calendar", "Corrections",
+            "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
             "Allowances", "Charging", "Failover", "Refunds", "Statement", "Subsidies", "BankTransfers", "Partners",
             "CardPayments", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "PaidServices", "YearChange",
             "Certificates", "MealMonth", "Supplier", "Settlement", "ClassBalances", "SchoolToday", "Export", "Commands",

@@ -17,7 +17,7 @@ import Postgres
 struct Posting {
     /// What a movement is called in the books.
     enum Kind: String {
-        case familyTransfer, refund, payout, accrual, expiry, `return`
+        case familyTransfer, refund, payout, accrual, expiry, `return`, correction
     }
 
     /// A leg: how much comes to an account, or goes from it when it is below zero.

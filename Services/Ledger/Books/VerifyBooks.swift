@@ -40,12 +40,21 @@ struct VerifyBooks {
                     select e.movement_id, sum(e.amount) as sum from leg e where e.position is not null group by e.movement_id
                 ) moved on moved.movement_id = t.id
                 left join (select movement_id, sum(amount) as sum from budget_part group by movement_id) budget on budget.movement_id = t.id
-                where coalesce(moved.sum - budget.sum, moved.sum, -budget.sum) is distinct from case
+                where t.kind <> 'correction'
+                    and coalesce(moved.sum - budget.sum, moved.sum, -budget.sum) is distinct from case
                         when t.kind = 'familyTransfer' then 0
                         when t.kind in ('charge', 'payout', 'expiry', 'return') then -t.amount
                         else t.amount
                     end
                 order by t.id limit 1
+                """),
+        Claim(
+            text: "a correction moved on the child's account what it says",
+            firstBreach: """
+                select format('correction %s says %s, its entry %s', c.id, c.amount, coalesce(e.amount, 0))
+                from correction c left join entry e on e.transfer_id = c.id and e.account_id = c.account_id
+                where (c.subject = 'meal' or e.amount is not null) and c.amount <> coalesce(e.amount, 0)
+                order by c.id limit 1
                 """),
         Claim(
             text: "a transfer in a family takes its amount from one child and brings it to the other",
@@ -269,11 +278,11 @@ struct VerifyBooks {
                 order by found.id limit 1
                 """),
         Claim(
-            text: "an account goes below zero only by a sale without a connection or by what went back to a card after one",
+            text: "an account goes below zero only by a sale without a connection, a correction, or what went back to a card",
             firstBreach: """
                 select format('movement %s left %s', e.movement_id, e.balance)
                 from leg e join movement t on t.id = e.movement_id
-                where e.balance < 0 and e.amount < 0 and not t.offline and t.kind <> 'return'
+                where e.balance < 0 and e.amount < 0 and not t.offline and t.kind not in ('return', 'correction')
                 order by e.account_id, e.position limit 1
                 """),
     ]

@@ -1,7 +1,7 @@
--- revision 5
+-- revision 6
 -- All legs of a transfer come in one statement and sum to zero; each names a known transfer and account, and a
 -- child's leg its place. What a child pays never takes his account below zero, but by a sale without a connection, and
--- by a return: what a bank has given back already is written whatever is left. Nor does it have the place that a charge of one row
+-- by a correction or a return: what a bank has given back already is written whatever is left. Nor does it have the place that a charge of one row
 -- has in its account. Checked once per statement, whatever the size of the batch.
 -- Nothing is read as a whole for it: plans are made once per connection, perhaps while the tables are still empty.
 create or replace function check_entries() returns trigger language plpgsql set enable_seqscan = off as $$
@@ -27,7 +27,7 @@ begin
             from added window whole as (partition by added.transfer_id)
         ) a
         left join lateral (
-            select m.offline or m.kind = 'return' as may_owe from transfer m where m.id = a.transfer_id limit 1
+            select m.offline or m.kind in ('return', 'correction') as may_owe from transfer m where m.id = a.transfer_id limit 1
         ) t on true
     ) n
     where n.rule is not null

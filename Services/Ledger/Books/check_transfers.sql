@@ -1,7 +1,7 @@
--- revision 7
+-- revision 8
 -- A transfer says what its kind has to say, and comes in one statement with its entries: its amount is what moved on the child's
 -- account, or on all accounts of the child when a subsidy paid a part, with what the budget paid. One between two children has these
--- two legs and no other.
+-- two legs and no other. A correction's amount is all that its accounts gain.
 --
 -- What a row must say is checked here and not by constraints of the table, as in all books: one text says it, under one name each.
 create or replace function check_transfers() returns trigger language plpgsql as $$
@@ -15,7 +15,8 @@ begin
         select a.id,
             case
                 when a.kind not in (
-                    'charge', 'reversal', 'topUp', 'familyTransfer', 'refund', 'payout', 'accrual', 'expiry', 'return')
+                    'charge', 'reversal', 'topUp', 'familyTransfer', 'refund', 'payout', 'accrual', 'expiry', 'return',
+                    'correction')
                     then 'transfer_kind_known'
                 when a.purchase not in ('personal', 'collective', 'service') then 'transfer_purchase_known'
                 when (a.kind in ('charge', 'reversal', 'refund')) <> (a.purchase is not null and a.sale_id is not null)
@@ -31,6 +32,23 @@ begin
                     then 'transfer_names_charge'
                 when (a.kind = 'return') <> (a.returns is not null) then 'transfer_return_names_top_up'
                 when (a.kind = 'familyTransfer') <> (a.other_id is not null) then 'transfer_in_family_names_other'
+                when a.kind = 'correction' then
+                    case
+                        when not exists (select from correction c where c.id = a.id) then 'transfer_correction_says_why'
+                        when (select sum(e.amount) from entry e where e.transfer_id = a.id and e.amount > 0)
+                            is distinct from a.amount then 'transfer_has_entries'
+                    end
+                -- A copy of Ledger that knows no corrections would give a payer back what a correction has given him.
+                when a.kind = 'refund' and exists (select from correction c where c.about_id = a.refunds)
+                    and exists (
+                        select from (
+                            select a.refunds as id
+                            union all select t.id from transfer t where t.refunds = a.refunds
+                            union all select c.id from correction c where c.about_id = a.refunds
+                        ) part
+                        cross join lateral (select * from leg l where l.movement_id = part.id offset 0) e
+                        group by e.account_id having sum(e.amount) > 0 and bool_or(part.id = a.id and e.amount > 0))
+                    then 'transfer_refund_within_paid'
                 when leg.amount is distinct from due.amount
                         and (a.kind not in ('charge', 'reversal', 'refund')
                             -- Looked up row by row: a join might read all accounts.

@@ -19,6 +19,7 @@ struct StatementLine: Equatable {
         case payout
         /// A top-up went back the way it came: to the card, or out of the terminal's payment (AC-02, AC-03).
         case returned(TopUpMethod)
+        case correction(Correction.Subject)
         case refusal(Purchase, DeclineReason)
     }
 
@@ -60,6 +61,15 @@ struct StatementLine: Equatable {
     let balance: Money?
     /// Whether a paid service was charged for one lesson, by whoever noted that the child was there.
     var isForLesson = false
+    /// What a correction is about and why it was made.
+    var corrected: Corrected?
+
+    struct Corrected: Codable, Sendable, Equatable {
+        let subject: String
+        let day: Day
+        let cause: String?
+        let reason: String
+    }
 
     /// What a charge came to, whoever paid it.
     var price: Money { budget + subsidised - amount }
@@ -86,7 +96,7 @@ enum StatementKind: String, CaseIterable, Encodable, Sendable {
         case (.personal, .charge(.personal)), (.personal, .reversal(.personal)): true
         case (.personal, .refusal(.personal, _)), (.personal, .refund(.personal, _)): true
         case (.services, .charge(.service)), (.services, .refusal(.service, _)), (.services, .refund(.service, _)): true
-        case (.back, .reversal), (.back, .refund): true
+        case (.back, .reversal), (.back, .refund), (.back, .correction): true
         default: false
         }
     }
@@ -185,7 +195,8 @@ extension Transaction {
                 -- The period of one lesson is its day.
                 case when t.kind = 'charge' and t.purchase = 'service'
                     then exists (select from service_due d where d.id = t.sale_id and d.period like '____-__-__') else false end as is_for_lesson,
-                coalesce(paid.budget, 0) as budget, paid.categories
+                coalesce(paid.budget, 0) as budget, paid.categories,
+                case when t.kind = 'correction' then (select to_jsonb(c) from correction c where c.id = t.id) end as corrected
             from account_line t
             left join lateral (\(Self.budget(of: "t.id", when: "t.kind = 'charge' and t.amount + t.moved > 0"))) paid on true
             left join transfer r on r.reverses = t.id
@@ -194,14 +205,14 @@ extension Transaction {
             select c.id, 'refusal', c.purchase, null, c.reason, c.decided_at,
                 coalesce(c.business_on, c.decided_at::date), c.what, null, c.by_id, c.device_id, c.sale_id, false, false,
                 c.amount, null, null, null, null, null, 0, 0, null,
-                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, 0, null
+                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, 0, null, null
             from charge c
             where c.account_id = \(accountID) and c.payee_id is null and c.state = 'declined'
                 and c.decided_at >= \(from) and c.decided_at < \(until)
             union all
             select c.id, 'subsidised', c.purchase, null, null, c.decided_at, c.business_on, c.what, null, c.by_id, c.device_id,
                 c.sale_id, false, false, 0, null, null, null, null, null, c.refunded, c.subsidised, null,
-                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, c.budget, paid.categories
+                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, c.budget, paid.categories, null
             from charge c
             left join lateral (\(Self.budget(of: "c.id", when: "c.budget > 0"))) paid on true
             where c.account_id = \(accountID) and c.state = 'posted' and c.payee_id is null and c.subsidised + c.budget = c.amount
@@ -211,6 +222,7 @@ extension Transaction {
         ) { row -> StatementLine? in
             let purchase = try row["purchase", as: String?.self].flatMap(Purchase.init) ?? .personal
             let method = try row["method", as: String?.self].flatMap(TopUpMethod.init)
+            let corrected = try row["corrected", as: JSON<StatementLine.Corrected>?.self]?.value
             let happening: StatementLine.Happening? =
                 switch try row["kind", as: String.self] {
                 case "charge": .charge(purchase)
@@ -220,6 +232,7 @@ extension Transaction {
                 case "topUp": .topUp(method ?? .cashDesk)
                 case "familyTransfer": try row["other_account_id", as: UUID?.self].map { .transfer(other: $0) }
                 case "payout": .payout
+                case "correction": corrected.flatMap { Correction.Subject(rawValue: $0.subject) }.map { .correction($0) }
                 case "return": .returned(method ?? .bankCard)
                 case "refusal": try row["reason", as: String?.self].flatMap(DeclineReason.init).map { .refusal(purchase, $0) }
                 default: nil
@@ -230,7 +243,8 @@ extension Transaction {
                 receipt: row["receipt"], by: row["by_id"], device: row["device_id"], till: row["till_name"], payment: row["payment_number"],
                 keeper: row["keeper_number"], saleID: row["sale_id"], chargeID: row["original_id"], otherChild: row["other_child_id"],
                 isOffline: row["offline"], isReversed: row["is_reversed"], subsidised: row["subsidised"], budget: row["budget"],
-                categories: row["categories"], refunded: row["refunded"], amount: row["moved"], balance: row["balance"], isForLesson: row["is_for_lesson"])
+                categories: row["categories"], refunded: row["refunded"], amount: row["moved"], balance: row["balance"], isForLesson: row["is_for_lesson"],
+                corrected: corrected)
         }.compactMap(\.self)
         return AccountStatement(opening: opening, lines: lines)
     }

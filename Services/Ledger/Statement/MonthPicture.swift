@@ -29,8 +29,8 @@ struct MonthPicture: Equatable {
             case .charge(.personal), .reversal(.personal), .refund(.personal, _): personal -= line.amount
             case .charge(.service), .reversal(.service), .refund(.service, _): services -= line.amount
             // What a brother gave comes in as a top-up does; what went to him or was paid out is no purchase.
-            case .transfer where line.amount > .zero: topUps += line.amount
-            case .transfer, .payout, .refusal, .subsidised: break
+            case .transfer where line.amount > .zero, .correction where line.amount > .zero: topUps += line.amount
+            case .transfer, .correction, .payout, .refusal, .subsidised: break
             }
         }
     }

@@ -98,6 +98,9 @@ struct StatementRows {
             case (nil, false): visit.tr("Transfer to another child of the family")
             }
         case .payout: visit.tr("Paid out of the account")
+        case .correction(.meal): visit.tr("Meals of %@ recounted", visit.date(line.corrected?.day ?? line.day))
+        case .correction(.certificate): visit.tr("Payment under a contract corrected")
+        case .correction(.debt): visit.tr("Debt written off")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
         case .returned: visit.tr("Top-up cancelled by the payment system")
@@ -121,6 +124,7 @@ struct StatementRows {
             if let place = place(line), !hasPlaceApart { parts.append(visit.tr("bought at: %@", place)) }
             return parts.joined(separator: "; ")
         case .refusal(_, let reason): parts.append(visit.words(reason))
+        case .correction(let subject): parts += why(line, subject)
         case .topUp, .returned, .transfer, .payout: break
         }
         if line.budget > .zero {
@@ -138,6 +142,14 @@ struct StatementRows {
         if let by = line.by, line.happening != .charge(.service) { parts.append(who(by, isStaff: line.happening.isOfStaff, keeper: line.keeper)) }
         if line.isReversed { parts.append(visit.tr("given back later")) }
         return parts.joined(separator: "; ")
+    }
+
+    /// The accountant's words about a meal may name the grounds of a benefit; the cause never does.
+    private func why(_ line: StatementLine, _ subject: Correction.Subject) -> [String] {
+        guard let corrected = line.corrected else { return [] }
+        let cause: String? = corrected.cause.flatMap(RecountCause.init).map { visit.words($0) }
+        let isShown: Bool = subject != .meal || read.seesGrounds
+        return [cause, isShown ? visit.tr("reason: %@", corrected.reason) : nil].compactMap(\.self)
     }
 
     /// A paid service is charged by its schedule, when a parent subscribes, or when a teacher notes a lesson.
@@ -160,7 +172,7 @@ struct StatementRows {
             line.what.isEmpty ? nil : line.what
         // Who gives cash has his number at the desk.
         case .payout: line.keeper == nil ? visit.tr("to a bank account") : visit.tr("cash desk of the school")
-        case .transfer: nil
+        case .transfer, .correction: nil
         }
     }
 
@@ -215,7 +227,7 @@ struct StatementRows {
         case .payout:
             let path = Routes.address("/ledger/children/{child}/cash-outs", read.account.personID, fragment: "cash-out-\(line.id.text)")
             return [.init(title: visit.tr("the request"), path: path)]
-        case .topUp: return []
+        case .topUp, .correction: return []
         }
     }
 
@@ -246,7 +258,7 @@ extension StatementLine.Happening {
     fileprivate var isOfStaff: Bool {
         switch self {
         case .charge(.service), .refusal(.service, _), .transfer, .topUp(.bankCard), .topUp(.terminal), .topUp(.bankRegister): false
-        case .charge, .subsidised, .reversal, .refund, .refusal, .topUp(.cashDesk), .payout, .returned: true
+        case .charge, .subsidised, .reversal, .refund, .refusal, .topUp(.cashDesk), .payout, .returned, .correction: true
         }
     }
 }

@@ -73,6 +73,16 @@ extension Visit {
         }
     }
 
+    func words(_ cause: RecountCause) -> String {
+        switch cause {
+        case .granted: tr("a benefit applies, and the budget pays")
+        case .withdrawn: tr("no benefit applied, and the budget does not pay")
+        case .raised: tr("the budget pays more by the benefit")
+        case .lowered: tr("the budget pays less by the benefit")
+        case .reassigned: tr("the budget pays by another benefit")
+        }
+    }
+
     /// Who did it: his role at the school, for Ledger knows no names (D-05).
     func words(_ role: Role?) -> String {
         switch role {

@@ -1,0 +1,102 @@
+public import Foundation
+public import Kernel
+
+/// How the budget's part of a child's day has changed. It names no category, so the whole family may read it.
+public enum RecountCause: String, DescribedEnum {
+    /// The budget pays for a day for which it had paid nothing.
+    case granted
+    /// The budget pays nothing for a day for which it had paid.
+    case withdrawn
+    /// The budget pays more than it had.
+    case raised
+    /// The budget pays less than it had.
+    case lowered
+    /// The budget pays the same, by another category.
+    case reassigned
+}
+
+/// A correcting entry about one sale. The supplier keeps what he was paid.
+public struct MealCorrection: Codable, Sendable, Equatable {
+    public let correctionID: UUID
+    public let saleID: UUID
+    /// The day of the meal.
+    public let day: Day
+    /// The first day of the accounting month in which it stands.
+    public let month: Day
+    public let cause: RecountCause
+    /// What came back to the child's account; below zero what was charged to it.
+    public let family: Money
+    /// What came back to subsidies; below zero what was taken from them.
+    public let subsidies: Money
+    /// What categories pay in addition.
+    public let claimed: [BudgetPart]
+    /// What categories get back.
+    public let returned: [BudgetPart]
+
+    public init(
+        correctionID: UUID, saleID: UUID, day: Day, month: Day, cause: RecountCause, family: Money, subsidies: Money,
+        claimed: [BudgetPart], returned: [BudgetPart]
+    ) {
+        self.correctionID = correctionID
+        self.saleID = saleID
+        self.day = day
+        self.month = month
+        self.cause = cause
+        self.family = family
+        self.subsidies = subsidies
+        self.claimed = claimed
+        self.returned = returned
+    }
+}
+
+/// The accountant has recounted who pays a child's meals, after a document or a rate was changed for past days.
+public struct MealsRecounted: Event {
+    public static let name: String = "ledger.meals.recounted.v1"
+
+    public let recountID: UUID
+    public let personID: UUID
+    /// The school that served the meals.
+    public let schoolID: UUID
+    public let corrections: [MealCorrection]
+    public let by: UUID
+    public let at: Date
+    public let account: AccountState
+
+    public init(
+        recountID: UUID, personID: UUID, schoolID: UUID, corrections: [MealCorrection], by: UUID, at: Date,
+        account: AccountState
+    ) {
+        self.recountID = recountID
+        self.personID = personID
+        self.schoolID = schoolID
+        self.corrections = corrections
+        self.by = by
+        self.at = at
+        self.account = account
+    }
+
+    public var aggregate: UUID { account.accountID }
+
+    public static var example: MealsRecounted {
+        let correction: MealCorrection = MealCorrection(
+            correctionID: Example.topUp, saleID: Example.sale, day: Example.day, month: Example.month,
+            cause: .raised, family: Money(kopecks: 6_200), subsidies: .zero,
+            claimed: [BudgetPart(categoryID: Example.mealEntitlement, meal: "lunch", amount: Money(kopecks: 8_200))],
+            returned: [.example])
+        return MealsRecounted(
+            recountID: Example.topUp, personID: Example.child, schoolID: Example.school, corrections: [correction],
+            by: Example.teacher, at: Example.moment, account: .example)
+    }
+}
+
+/// What a refund gives back of one line of its charge.
+public struct RefundedLine: Codable, Sendable, Equatable {
+    /// The index among the charge's portions; the index after the last stands for the buffet's goods.
+    public let line: Int
+    public let amount: Money
+
+    public init(line: Int, amount: Money) {
+        self.line = line
+        self.amount = amount
+    }
+}
