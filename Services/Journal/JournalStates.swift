@@ -14,7 +14,9 @@ enum JournalStates {
         .of(EnrolmentChanged.self) { tx, after, limit in try EnrolmentStates.page(after: after, limit: limit, in: tx) },
         .of(FundingRequested.self) { tx, after, limit in try FundingRequests.page(after: after, limit: limit, in: tx) },
         .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
-        .of(SchoolHoursChanged.self) { tx, after, limit in try PublishSchoolHours.page(after: after, limit: limit, in: tx) },
+        .of(SchoolHoursChanged.self, revision: 2) { tx, after, limit in
+            try PublishSchoolHours.page(after: after, limit: limit, in: tx)
+        },
         .of(SchoolDaysChanged.self) { tx, after, limit in try PublishSchoolDays.page(after: after, limit: limit, in: tx) },
         .of(YearResultsChanged.self) { tx, after, limit in try PublishYearResults.page(after: after, limit: limit, in: tx) },
         .of(CertificateTyped.self) { tx, after, limit in try TypedCertificates.page(after: after, limit: limit, in: tx) },

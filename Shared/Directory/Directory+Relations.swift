@@ -44,6 +44,9 @@ extension Directory {
         where not r.ended and coalesce(held."isLegal", held."isPrimary"))
         """
 
+    /// `school_id, days`: each school's calendar, as the JSON of `SchoolDaysChanged`.
+    public static let calendars: SQL = "(select id as school_id, days from directory_school_days where not ended)"
+
     /// `person_id, listed`: everybody by surname and name, for lists in the order of people.
     public static let names: SQL = """
         (select id as person_id, surname || ' ' || given_name as listed from directory_person)

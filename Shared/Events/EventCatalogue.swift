@@ -55,7 +55,7 @@ public enum EventCatalogue {
                 ResultChanged.self, ControlWorkRequestChanged.self, GradebookReminderChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
-                YearResultsChanged.self, JournalFollowedYear.self,
+                YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self,
             ]),
         Publisher(service: "notifier", facts: [DigestSent.self, NotifierFollowedYear.self]),
     ]
@@ -129,7 +129,7 @@ public enum EventCatalogue {
                 CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
                 MealEntitlementEnding.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
-                GradebookReminderChanged.self, YearChangeChanged.self,
+                GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
             ]
         ),
     ]

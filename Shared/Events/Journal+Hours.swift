@@ -32,6 +32,21 @@ public struct SchoolHolidays: Codable, Sendable, Equatable {
     }
 }
 
+/// A day on which other bells ring than usual, such as a short day before a holiday.
+public struct ChangedBells: Codable, Sendable, Equatable {
+    public let day: Day
+    /// What the school calls these bells.
+    public let name: String
+    /// The classes whose lessons they move; a shift may keep its usual bells.
+    public let classIDs: [UUID]
+
+    public init(day: Day, name: String, classIDs: [UUID]) {
+        self.day = day
+        self.name = name
+        self.classIDs = classIDs
+    }
+}
+
 /// The usual bells and the holidays of a school year, as a school announces them publicly.
 public struct SchoolHoursChanged: VersionedEvent {
     public static let name = "journal.school-hours.changed.v1"
@@ -43,13 +58,19 @@ public struct SchoolHoursChanged: VersionedEvent {
     public let bells: [BellTime]
     /// The holidays, in calendar order.
     public let holidays: [SchoolHolidays]
+    /// The days with other bells, from the day of publishing on and in calendar order; nil when there are none.
+    public let changedBells: [ChangedBells]?
     public let ended: Bool
 
-    public init(schoolID: UUID, version: Int64, bells: [BellTime], holidays: [SchoolHolidays], ended: Bool = false) {
+    public init(
+        schoolID: UUID, version: Int64, bells: [BellTime], holidays: [SchoolHolidays],
+        changedBells: [ChangedBells]? = nil, ended: Bool = false
+    ) {
         self.schoolID = schoolID
         self.version = version
         self.bells = bells
         self.holidays = holidays
+        self.changedBells = changedBells
         self.ended = ended
     }
 
@@ -59,6 +80,8 @@ public struct SchoolHoursChanged: VersionedEvent {
         SchoolHoursChanged(
             schoolID: Example.school, version: 2,
             bells: [BellTime(shift: 1, number: 3, startsAt: Example.lessonStart, endsAt: Example.lessonEnd)],
-            holidays: [SchoolHolidays(first: Example.day, last: Example.lastDay, name: "День школы")], ended: false)
+            holidays: [SchoolHolidays(first: Example.day, last: Example.lastDay, name: "День школы")],
+            changedBells: [ChangedBells(day: Example.day - 1, name: "Уроки по 30 минут", classIDs: [Example.schoolClass])],
+            ended: false)
     }
 }

@@ -35,10 +35,15 @@ public struct LessonSlot: Codable, Sendable, Equatable {
     public let groupID: UUID?
     /// The control work that is planned for it (JR-12); nil for an ordinary lesson.
     public let work: String?
+    /// The timetable's subject, where a substitution has put another one in its place.
+    public let insteadOf: String?
+    /// True for a lesson that the timetable does not have; else nil.
+    public let isAdded: Bool?
 
     public init(
         lessonID: UUID, number: Int, startsAt: TimeOfDay, endsAt: TimeOfDay, subject: String, room: String? = nil,
-        teacher: String? = nil, isCancelled: Bool, isClub: Bool, groupID: UUID? = nil, work: String? = nil
+        teacher: String? = nil, isCancelled: Bool, isClub: Bool, groupID: UUID? = nil, work: String? = nil,
+        insteadOf: String? = nil, isAdded: Bool? = nil
     ) {
         self.lessonID = lessonID
         self.number = number
@@ -51,6 +56,8 @@ public struct LessonSlot: Codable, Sendable, Equatable {
         self.isClub = isClub
         self.groupID = groupID
         self.work = work
+        self.insteadOf = insteadOf
+        self.isAdded = isAdded
     }
 }
 
@@ -100,7 +107,7 @@ public struct ClassDayChanged: VersionedEvent {
             LessonSlot(
             lessonID: Example.lesson, number: 3, startsAt: Example.lessonStart, endsAt: Example.lessonEnd,
             subject: "Алгебра", room: "214", teacher: "Е. С. Кравцова", isCancelled: false, isClub: false,
-            groupID: Example.group, work: "Квадратные уравнения")
+            groupID: Example.group, work: "Квадратные уравнения", insteadOf: "Геометрия", isAdded: false)
             ],
             termName: "2-я четверть", termStarts: Example.day, moves: [.example], ended: false)
     }

@@ -95,6 +95,6 @@ extension LessonSlot {
         guard let work else { return self }
         return LessonSlot(
             lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, teacher: teacher,
-            isCancelled: isCancelled, isClub: isClub, groupID: groupID, work: work)
+            isCancelled: isCancelled, isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf, isAdded: isAdded)
     }
 }

@@ -205,7 +205,9 @@ package struct SchoolTimetable: Sendable, Equatable {
         return LessonSlot(
             lessonID: slot.key(in: schoolClass, on: day).lessonID, number: slot.number, startsAt: bell.starts, endsAt: bell.ends,
             subject: slot.subject, room: slot.room, teacher: names.of(slot), isCancelled: !slot.isHeld, isClub: false,
-            groupID: slot.part.flatMap { $0.isWhole ? nil : $0.id })
+            groupID: slot.part.flatMap { $0.isWhole ? nil : $0.id },
+            insteadOf: slot.change?.was.flatMap { $0.subject == slot.subject ? nil : $0.subject },
+            isAdded: slot.change?.kind == .added ? true : nil)
     }
 
     /// The lines that hold at any time of the school year of a day.

@@ -6,7 +6,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     case passages, absences, marks, remarks, meals, money, books
     /// What organisations of supplementary education do with the child's certificate (BY-20).
     case contracts
-    /// Lessons of today and tomorrow that are cancelled or moved.
+    /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays and the first day back.
     case lessons
     /// These concern the reader himself and no child of his.
     case messages, announcements
@@ -19,8 +19,8 @@ enum AlertKind: String, Sendable, CaseIterable {
         switch notice {
         case .entered, .left: self = .passages
         case .absence, .late: self = .absences
-        case .lesson: self = .lessons
-        case .mark: self = .marks
+        case .lesson, .unusualDay: self = .lessons
+        case .mark, .termRisk: self = .marks
         case .remark, .comment: self = .remarks
         case .purchase, .refusal, .answer: self = .meals
         case .lowBalance, .topUp, .service, .movement: self = .money

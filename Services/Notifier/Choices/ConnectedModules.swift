@@ -32,6 +32,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .lowBalance, .topUp, .refund, .service, .movement: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
+        case .termRisk, .unusualDay: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: nil
         }
     }

@@ -21,7 +21,9 @@ struct Sharing: Sendable, Equatable, Codable {
     /// Whether the user may read why the budget pays for meals; nil for e-mails, which never say it.
     var benefitGrounds: Bool?
 
-    private static let ofGuardians: Set<Notice.Kind> = [.remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment]
+    private static let ofGuardians: Set<Notice.Kind> = [
+        .remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment, .termRisk,
+    ]
 
     func shows(_ notice: Notice) -> Bool { shows(notice.kind, audience: notice.audience, topic: notice.topic) }
 

@@ -50,6 +50,7 @@ enum NotifierHearings {
             told(MealsCancelled.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.withoutCatchingUp(),
             told(MarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.needing(revision: 2),
             told(ResultChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            .batch(TermRiskChanged.self) { received, tx, _ in try NewsOfTermRisks.tell(received, in: tx) },
             told(AttendanceChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(DiscrepancyChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(RemarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
@@ -97,7 +98,8 @@ enum NotifierHearings {
             .batch(HomeworkChanged.self) { received, tx, _ in try remember(tasks: received, in: tx) },
             .batch(ContactChanged.self) { received, tx, _ in try remember(contacts: received, in: tx) }.needing(revision: 2),
             .batch(MenuPublished.self) { received, tx, _ in try WhatSchoolsTell.remember(menus: received, at: Date(), in: tx) },
-            .batch(SchoolHoursChanged.self) { received, tx, _ in try WhatSchoolsTell.remember(hours: received, in: tx) },
+            .batch(SchoolHoursChanged.self) { received, tx, _ in try WhatSchoolsTell.remember(hours: received, in: tx) }
+                .needing(revision: 2),
         ])
 
     private static func told<E: Event>(_ type: E.Type, _ notice: @escaping @Sendable (Received<E>) -> Notice?) -> Subscription {
@@ -270,6 +272,6 @@ extension LessonSlot {
     fileprivate var nameless: LessonSlot {
         LessonSlot(
             lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, isCancelled: isCancelled,
-            isClub: isClub, groupID: groupID, work: work)
+            isClub: isClub, groupID: groupID, work: work, insteadOf: insteadOf, isAdded: isAdded)
     }
 }

@@ -100,10 +100,10 @@ struct LetterContent: Sendable, Codable {
             case nil: continue
             case .day(let days):
                 guard !changed.isEmpty else { continue }
-                let next = days.days(of: child.record).first { $0.day > day }
+                let next = days.lessons.days(of: child.record).first { $0.day == days.lessons.nextSchoolDay(of: child.record) }
                 var kid = Kid(ChildDay(child.record, for: child.sharing, at: now, from: days), changed, homeworkFor: next?.day, own)
                 if let next, child.sharing.diary {
-                    kid.cancelled = days.own(next.lessons, of: child.record.id).filter { lesson in
+                    kid.cancelled = days.lessons.own(next.lessons, of: child.record.id).filter { lesson in
                         lesson.isCancelled && !changed.contains { $0.lesson?.id == lesson.lessonID }
                     }.map { own.tr("Lesson %@ on %@ is cancelled: %@", $0.number, own.format.date(next.day), $0.subject) }.withoutRepeats
                 }

@@ -42,15 +42,16 @@ struct ChildDay: Sendable {
     /// Counts from 1; nil where the school says no terms.
     let termWeek: Int?
     let next: Coming?
-    let nextSchoolDay: Day?
+    let comes: WhatComes
     let account: Account?
-    /// Homework for the next school day, by subject.
-    let homework: [(subject: String, text: String)]
-    /// What hangs on its tasks, in the same order.
-    let homeworkFiles: [(task: UUID, file: HomeworkFile)]
     /// Control works of the next seven days.
     let works: [(day: Day, lesson: LessonSlot)]
 
+    var nextSchoolDay: Day? { comes.nextDay?.day }
+    /// Homework for the next school day, by subject.
+    var homework: [(subject: String, text: String)] { comes.nextDay?.homework ?? [] }
+    /// What hangs on its tasks, in the same order.
+    var homeworkFiles: [(task: UUID, file: HomeworkFile)] { comes.nextDay?.homeworkFiles ?? [] }
     var isToday: Bool { zone.day(of: now) == day }
     /// Lessons and clubs wherever they are held, in the order in which they begin.
     var timetable: [LessonSlot] { (lessons + elsewhere).sorted { $0.startsAt < $1.startsAt } }
@@ -73,49 +74,31 @@ struct ChildDay: Sendable {
         self.zone = zone
         let modules = material.modules(of: child.schoolID)
         self.modules = modules
-        notices = material.notices(of: child.id).filter { sharing.shows($0) && modules.tells($0) }.map(sharing.told)
+        notices = material.notices(of: child.id).filter { sharing.shows($0) && modules.tells($0) && $0.kind != .unusualDay }
+            .map(sharing.told)
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
         absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
         comingAbsence = sharing.attendance && !sharing.isPupil ? material.comingAbsence(of: child.id) : nil
-        let days = material.days(of: child)
+        let days = material.lessons.days(of: child)
         let today = days.first { $0.day == day }
         // A child's clubs are part of his diary.
-        let clubs = sharing.diary ? material.clubs(of: child, atSchool: true) : []
-        lessons = (material.own(today?.lessons ?? [], of: child.id) + clubs).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
-        elsewhere = sharing.diary ? material.clubs(of: child, atSchool: false) : []
-        let term = today ?? days.first
+        let clubs = sharing.diary ? material.lessons.clubs(of: child, on: day, atSchool: true) : []
+        lessons = (material.lessons.lessons(of: child, on: day) + clubs).sorted { $0.startsAt < $1.startsAt }
+        elsewhere = sharing.diary ? material.lessons.clubs(of: child, on: day, atSchool: false) : []
+        let term = today ?? days.first { !$0.lessons.isEmpty }
         termName = term?.termName
         // The week of the term, counted from the Monday of the week in which it began.
         termWeek = term?.termStarts.map { $0.monday.days(until: day.monday) / 7 + 1 }.flatMap { $0 > 0 ? $0 : nil }
         let time = zone.timeOfDay(of: now)
         let isToday = zone.day(of: now) == day
         let rest = isToday ? lessons.first { $0.startsAt > time && !$0.isClub } : nil
-        let later = days.first { $0.day > day }
-        nextSchoolDay = later?.day
-        let coming = material.own(later?.lessons ?? [], of: child.id).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
-        let first = coming.first { !$0.isClub }
-        var homework: [(subject: String, text: String)] = []
-        var files: [(task: UUID, file: HomeworkFile)] = []
-        if sharing.diary {
-            let due = later.map { material.tasks(of: child, on: $0.day) } ?? []
-            let taughtToday = Set(lessons.map(\.subject))
-            // A teacher may name a day on which his subject is not taught.
-            for subject in (coming.map(\.subject) + due.map(\.subject)).withoutRepeats {
-                let tasks = due.filter { $0.subject == subject }
-                let set = material.homework(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
-                let last = coming.contains { $0.subject == subject } ? set : nil
-                let texts = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
-                if !texts.isEmpty { homework.append((subject, texts.joined(separator: "; "))) }
-                files += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }
-            }
-        }
-        self.homework = homework
-        homeworkFiles = files
-        works = sharing.diary ? material.works(of: child) : []
+        let comes: WhatComes = material.whatComes(to: child, for: sharing)
+        self.comes = comes
+        works = sharing.diary ? material.lessons.works(of: child) : []
         if let rest {
             next = Coming(day: day, lesson: rest, homework: nil)
-        } else if let later, let first {
-            next = Coming(day: later.day, lesson: first, homework: homework.first { $0.subject == first.subject }?.text)
+        } else if let later = comes.nextDay, let first = later.timetable.first(where: { !$0.isClub }) {
+            next = Coming(day: later.day, lesson: first, homework: later.homework.first { $0.subject == first.subject }?.text)
         } else {
             next = nil
         }

@@ -15,6 +15,10 @@ extension Notice {
         case remark(subject: String?, text: String)
         case comment(subject: String?, text: String)
         case lesson(ChangedLesson)
+        /// Its page is `TermRisk.addressOfTeacher`. A risk that ends does so in silence.
+        case termRisk(TermRisk)
+        /// It makes an alert and a letter go out on the eve. Pages and letters tell the day itself from `WhatComes`.
+        case unusualDay(UnusualDay)
 
         case purchase(Bill, kind: PurchaseKind, meal: String?)
         /// A sale was refused. The oldest notices have no kind; `bannedGoods` lists names as the reader sees them.
@@ -58,6 +62,8 @@ extension Notice {
             case .remark: .remark
             case .comment: .comment
             case .lesson: .lesson
+            case .termRisk: .termRisk
+            case .unusualDay: .unusualDay
             case .purchase: .purchase
             case .refusal: .refusal
             case .complaintAnswer: .answer

@@ -19,6 +19,10 @@ struct Notice: Sendable, Equatable {
         case enrolment
         /// A lesson is cancelled, moved, or as in the timetable again.
         case lesson
+        /// A period is heading for «2» or «н/а».
+        case termRisk
+        /// Changed bells, holidays or the first day back, told on their eve.
+        case unusualDay
     }
 
     /// Who may read it.
@@ -129,7 +133,7 @@ struct Notice: Sendable, Equatable {
     // The next three write their kind out, for a plan that is kept can use a partial index only so.
 
     /// The notices of one day; the sum below which each child's account was last said to have fallen since another; and, the oldest
-    /// first, those of contracts and ending documents that wait for the family on that day.
+    /// first, those of contracts, ending documents and periods at risk that wait for the family on that day.
     ///
     /// - Parameter looksBack: whether `earlier` gets the remarks of the three days before, which reach over a weekend, and the lessons
     ///   of the six days before that were missed without a reason or a note.
@@ -153,6 +157,8 @@ struct Notice: Sendable, Equatable {
                 and (\(StoredFacts.isWaitingSplit) or \(StoredFacts.isProlongation) and day >= \(since))
             union all
             \(theirs) and day between \(since) and \(day - 1) and \(StoredFacts.isEndingDocument)
+            union all
+            \(theirs) and day between \(day - 6) and \(day - 1) and kind = 'termRisk'
             \(looksBack ? earlier : "")
             order by happened_at desc, id
             """, in: transaction
@@ -166,6 +172,7 @@ struct Notice: Sendable, Equatable {
             case .certificate(.splitWaits): true
             case .enrolment(.prolonged, _, let until?): until >= day
             case .documentEnds(_, let lastDay): lastDay >= day
+            case .termRisk(let risk): risk.lastDay >= day
             default: false
             }
         }

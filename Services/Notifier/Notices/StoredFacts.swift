@@ -47,6 +47,10 @@ struct StoredFacts: Codable, Sendable {
     private var lessonDay: Day?
     private var movedToNumber: Int?
     private var staleAt: Date?
+    private var figure: Int?
+    private var eve: Day?
+    private var begins: TimeOfDay?
+    private var ends: TimeOfDay?
     private var certificate: Certificate?
     private var parents: Money?
     private var contract: UUID?
@@ -72,6 +76,10 @@ struct StoredFacts: Codable, Sendable {
             text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
         case .remark(let subject, let text), .comment(let subject, let text): (self.subject, self.text) = (subject, text)
         case .lesson(let changed): store(changed)
+        case .termRisk(let risk):
+            (subject, work, until) = (risk.subject, risk.period, risk.lastDay)
+            (value, figure) = (risk.cause.rawValue, risk.figure)
+        case .unusualDay(let unusual): store(unusual)
         case .purchase(let bill, let kind, let meal):
             (place, items, amount) = (bill.tillName, bill.items, bill.amount)
             (purchaseKind, self.meal, budget) = (kind, meal, bill.fromBudget)
@@ -131,6 +139,16 @@ struct StoredFacts: Codable, Sendable {
         }
     }
 
+    private mutating func store(_ unusual: UnusualDay) {
+        lessonDay = unusual.day
+        switch unusual {
+        case .bells(_, let name, let first, let last): (value, text, begins, ends) = ("bells", name, first, last)
+        case .holidays(_, let last, let name, let before, let back):
+            (value, until, text, eve, movedOn) = ("holidays", last, name, before, back)
+        case .firstDayBack(_, let first): (value, begins) = ("firstDayBack", first)
+        }
+    }
+
     // MARK: - Reading
 
     /// A key that the kind of notice needs is absent, or has a value that this version does not know.
@@ -157,6 +175,12 @@ struct StoredFacts: Codable, Sendable {
         case .remark: try .remark(subject: subject, text: required(text))
         case .comment: try .comment(subject: subject, text: required(text))
         case .lesson: try .lesson(changedLesson())
+        case .termRisk:
+            try .termRisk(
+                TermRisk(
+                    subject: required(subject), period: required(work), lastDay: required(until), cause: state(),
+                    figure: required(figure)))
+        case .unusualDay: try .unusualDay(unusualDay())
         case .purchase: try .purchase(bill(), kind: required(purchaseKind), meal: meal)
         case .refusal: try .refusal(bill(), kind: purchaseKind, reason: required(reason), bannedGoods: text)
         case .answer: try .complaintAnswer(saleID: required(sale), items: required(items), text: required(text))
@@ -197,6 +221,16 @@ struct StoredFacts: Codable, Sendable {
         return try Notice.ChangedLesson(
             id: required(lesson), subject: required(subject), day: required(lessonDay), number: required(lessonNumber), state: state,
             staleAt: required(staleAt))
+    }
+
+    private func unusualDay() throws -> UnusualDay {
+        let day: Day = try required(lessonDay)
+        switch value {
+        case "bells": return try .bells(day: day, name: text, begins: required(begins), ends: required(ends))
+        case "holidays": return try .holidays(first: day, last: required(until), name: text, eve: required(eve), back: movedOn)
+        case "firstDayBack": return .firstDayBack(day: day, begins: begins)
+        default: throw Unreadable()
+        }
     }
 
     private func bill() throws -> Notice.Bill {

@@ -44,6 +44,8 @@ struct Words: Sendable {
         case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
         case .comment(let subject, let text): return tr("Comment") + ": " + joined(subject, text)
         case .lesson(let lesson): return changed(lesson)
+        case .termRisk(let risk): return "\(headline(risk)) (\(detail(risk)))"
+        case .unusualDay(let unusual): return line(unusual)
         case .purchase(let bill, let kind, _):
             let what = kind == .collective ? joined(goods(bill), tr("by the class's request")) : joined(tr("Buffet"), goods(bill))
             guard let paid = bill.fromBudget, showsMoney else { return what }
@@ -169,7 +171,7 @@ struct Words: Sendable {
         ].compactMap(\.self).joined(separator: ". ")
     }
 
-    private func meal(_ name: String) -> String {
+    func meal(_ name: String) -> String {
         switch name {
         case "breakfast": tr("breakfast")
         case "secondBreakfast": tr("second breakfast")

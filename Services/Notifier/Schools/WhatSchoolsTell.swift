@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Stores the bells, holidays and menus that other services publish, for the schools' public pages.
+/// Stores the bells, holidays and menus that other services publish, for the schools' public pages and for what comes.
 enum WhatSchoolsTell {
     /// How many days a past menu is stored.
     private static let days = 14
@@ -31,10 +31,12 @@ enum WhatSchoolsTell {
             let hours = heard.event
             try tx.execute(
                 """
-                insert into school_hours as known (school_id, bells, holidays, version)
-                values (\(hours.schoolID), \(JSON(hours.bells)), \(JSON(hours.holidays)), \(heard.version))
-                on conflict (school_id) do update set bells = excluded.bells, holidays = excluded.holidays, version = excluded.version
-                where excluded.version > known.version
+                insert into school_hours as known (school_id, bells, holidays, changed_bells, version)
+                values (\(hours.schoolID), \(JSON(hours.bells)), \(JSON(hours.holidays)), \(JSON(hours.changedBells ?? [])),
+                    \(heard.version))
+                on conflict (school_id) do update set bells = excluded.bells, holidays = excluded.holidays,
+                    changed_bells = excluded.changed_bells, version = excluded.version
+                where excluded.version \(VersionRule(for: [heard]).comparison) known.version
                 """)
         }
     }

@@ -132,6 +132,16 @@ struct StoredNoticeSample: Sendable {
         Self(
             "enrolment", #"{"below": 0, "until": "2026-12-26", "amount": 3200}"#,
             .shrinkingCertificate(thisMonth: sum, nextMonth: .zero, lastDayOfMonth: day)),
+        Self(
+            "termRisk",
+            #"{"subject": "Алгебра", "work": "2 четверть", "until": "2026-12-26", "value": "lowAverage", "figure": 233}"#,
+            .termRisk(TermRisk(subject: "Алгебра", period: "2 четверть", lastDay: day, cause: .lowAverage, figure: 233))),
+        Self(
+            "unusualDay", #"{"value": "holidays", "lessonDay": "2026-12-26", "until": "2026-12-28", "eve": "2026-12-25"}"#,
+            .unusualDay(.holidays(first: day, last: day + 2, name: nil, eve: day - 1, back: nil))),
+        Self(
+            "unusualDay", #"{"value": "firstDayBack", "lessonDay": "2026-12-26"}"#,
+            .unusualDay(.firstDayBack(day: day, begins: nil))),
         Self("enrolment", #"{"certificate": "activated"}"#, .certificate(.activated)),
         Self("enrolment", #"{"text": "Нет", "certificate": "requestDeclined"}"#, .certificate(.requestDeclined(reason: "Нет"))),
         Self(

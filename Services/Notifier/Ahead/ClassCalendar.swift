@@ -1,0 +1,64 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+
+/// The holidays and changed bells of one class, from what Journal has published of its school.
+struct ClassCalendar: Sendable {
+    /// How far a school day is looked for, in days: longer than a summer.
+    private static let farthest: Int = 125
+
+    let classID: UUID
+    let schoolDays: SchoolDays
+    let holidays: [SchoolHolidays]
+    let changedBells: [ChangedBells]
+
+    /// What is unusual from a day on and within `WhatComes.reach`, the nearest first.
+    ///
+    /// - Parameter hours: when the child's lessons of a day begin and end; nil if none is known.
+    func unusualDays(from today: Day, hours: (Day) -> (begins: TimeOfDay, ends: TimeOfDay)?) -> [UnusualDay] {
+        let last: Day = today + WhatComes.reach
+        var found: [UnusualDay] = changedBells.compactMap { bells -> UnusualDay? in
+            guard today <= bells.day, bells.day <= last, bells.classIDs.contains(classID), let own = hours(bells.day)
+            else { return nil }
+            return .bells(day: bells.day, name: bells.name, begins: own.begins, ends: own.ends)
+        }
+        // Free days with no school day between them are one break: a day off that joins the holidays is not told apart.
+        let near: [SchoolHolidays] = holidays.filter { today - 7 <= $0.last && $0.first <= last + 7 }
+            .flatMap { stretches(of: $0) }
+        for (eve, parts) in Dictionary(grouping: near, by: { schoolDay(from: $0.first, step: -1) }) {
+            guard let first = parts.map(\.first).min(), let end = parts.map(\.last).max() else { continue }
+            let back: Day? = schoolDay(from: end, step: 1)
+            let areHolidays: Bool = parts.contains { $0.name == nil }
+            if areHolidays, eve.map({ $0 < today }) ?? true, first <= today {
+                if let back, today < back, back <= today + 2 * WhatComes.reach {
+                    found.append(.firstDayBack(day: back, begins: hours(back)?.begins))
+                }
+            } else if let eve, today < end || today < first, first <= last || eve <= today {
+                let names: [String] = parts.compactMap(\.name).filter { !$0.isEmpty }.withoutRepeats
+                let name: String? = areHolidays ? nil : names.joined(separator: ", ")
+                found.append(.holidays(first: first, last: end, name: name, eve: eve, back: back))
+            }
+        }
+        return found.sorted { $0.day < $1.day }
+    }
+
+    /// The stretches of free days that cost the class a school day; a working day within holidays divides them.
+    private func stretches(of free: SchoolHolidays) -> [SchoolHolidays] {
+        guard free.first <= free.last else { return [] }
+        let days: [Day] = Array(free.first...min(free.last, free.first + 366))
+        return days.split { schoolDays.byCalendar($0, for: classID) == true }.compactMap { stretch in
+            guard let first = stretch.first, let last = stretch.last, stretch.contains(where: isUsuallyTaught) else { return nil }
+            return SchoolHolidays(first: first, last: last, name: free.name)
+        }
+    }
+
+    private func isUsuallyTaught(_ day: Day) -> Bool {
+        day.weekday <= 5 || [day - 7, day + 7].contains { schoolDays.byCalendar($0, for: classID) == true }
+    }
+
+    /// The nearest day before or after one on which the calendar has lessons for the class.
+    private func schoolDay(from day: Day, step: Int) -> Day? {
+        (1...Self.farthest).lazy.map { day + $0 * step }.first { schoolDays.byCalendar($0, for: classID) == true }
+    }
+}

@@ -1,0 +1,159 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// The lessons, homework and calendars of several children, from a day on: four statements, however many they are.
+struct LessonMaterial: Sendable {
+    typealias ClassDay = PublishedDays.ClassDay
+
+    struct Task: Sendable {
+        let id: UUID
+        /// The group for which it is; a whole class is one.
+        let group: UUID
+        let subject: String
+        let text: String
+        let due: Day
+        let isForAll: Bool
+        /// Those of the children for whom it is, where it is not for all.
+        let pupils: [UUID]
+        let files: [HomeworkFile]
+    }
+
+    let day: Day
+    private let published: PublishedDays
+    /// By group (a whole class is one) and subject, what was set last, and when.
+    private let homework: [UUID: [String: (day: Day, text: String?)]]
+    /// What was set beside that for the days to come.
+    private let tasks: [Task]
+    /// The groups of each child beside his class, with what is learned there.
+    private let groups: [UUID: [UUID: String]]
+    /// By child, his class on that day.
+    private let homes: [UUID: UUID]
+
+    /// - Parameter isPast: a child may have been in another class then, and his present one may have held other children.
+    init(of children: [ChildRecord], on day: Day, isPast: Bool = false, in tx: borrowing Transaction) throws {
+        let ids: [UUID] = Array(Set(children.map(\.id)))
+        let places: [(UUID, UUID)] =
+            try isPast
+            ? Directory.stays(ofPupils: ids, in: tx).filter { $0.includes(day) }.map { ($0.personID, $0.classID) }
+            : children.compactMap { child in child.classID.map { (child.id, $0) } }
+        homes = Dictionary(places) { $1 }
+        let classes: [UUID] = Array(Set(places.map(\.1)))
+        self.day = day
+        groups = try Directory.groups(beside: ids, on: day, in: tx)
+        let groupIDs: Set<UUID> = Set(groups.values.flatMap(\.keys))
+        published = try PublishedDays(of: children, classes: classes, groups: Array(groupIDs), from: day, in: tx)
+        let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(Array(groupIDs))))"
+        var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
+        for (group, subject, given, text) in try tx.rows(
+            """
+            select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id), subject, day,
+                case when due_on is null then homework end from lesson_record
+            where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
+            order by coalesce(group_id, class_id), subject, day desc, number desc
+            """, as: UUID.self, String.self, Day.self, String?.self)
+        {
+            homework[group, default: [:]][subject] = (given, text)
+        }
+        self.homework = homework
+        let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
+        let isComing: SQL = "not ended and \(isDue)"
+        // A lesson's homework for a named day is a task like those beside it.
+        tasks = try tx.records(
+            """
+            select id, coalesce(group_id, class_id) as group_or_class, subject, body, due_on, is_for_all,
+                array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))) as pupils, files
+            from homework_task
+            where \(isComing) and id = any(array(
+                select id from homework_task where is_for_all and \(isTheirs) and \(isComing)
+                union all
+                select task_id from homework_task_pupil where person_id = any(\(ids))))
+            union all
+            select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]' from lesson_record
+            where \(isTheirs) and \(isDue) and homework is not null
+            order by id
+            """
+        ) { row in
+            try Task(
+                id: row["id"], group: row["group_or_class"], subject: row["subject"], text: row["body"], due: row["due_on"],
+                isForAll: row["is_for_all"], pupils: row["pupils"], files: row["files", as: JSON<[HomeworkFile]>.self].value)
+        }
+    }
+
+    /// The days of a child's class, oldest first: the day itself, the seven after it, and the next one with lessons.
+    func days(of child: ChildRecord) -> [ClassDay] { homes[child.id].flatMap { published.days[$0] } ?? [] }
+
+    /// Of a divided class a child has the lessons of his group, and of all groups where he is in none yet.
+    func learns(_ child: UUID, _ subject: String, in group: UUID?) -> Bool {
+        let own: [UUID: String] = groups[child] ?? [:]
+        return group.map { own[$0] != nil } ?? true || !own.values.contains(subject)
+    }
+
+    func own(_ lessons: [LessonSlot], of child: UUID) -> [LessonSlot] {
+        lessons.filter { learns(child, $0.subject, in: $0.groupID) }
+    }
+
+    /// A child's lessons that are held on a day, in the order in which they begin.
+    func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id).filter { !$0.isCancelled }
+            .sorted { $0.startsAt < $1.startsAt }
+    }
+
+    /// When a child's first lesson of a day begins and his last one ends; nil without lessons.
+    func hours(of child: ChildRecord, on day: Day) -> (begins: TimeOfDay, ends: TimeOfDay)? {
+        let held: [LessonSlot] = lessons(of: child, on: day).filter { !$0.isClub }
+        guard let begins = held.first?.startsAt, let ends = held.map(\.endsAt).max() else { return nil }
+        return (begins, ends)
+    }
+
+    func nextSchoolDay(of child: ChildRecord) -> Day? {
+        days(of: child).map(\.day).first { $0 > day && hours(of: child, on: $0) != nil }
+    }
+
+    /// What a child writes in the next seven days.
+    func works(of child: ChildRecord) -> [(day: Day, lesson: LessonSlot)] {
+        days(of: child).map(\.day).filter { day < $0 && $0 <= day + WhatComes.reach }.flatMap { later in
+            lessons(of: child, on: later).filter { $0.work != nil }.map { (day: later, lesson: $0) }
+        }
+    }
+
+    /// A day's meetings of a child's clubs, courses and programmes.
+    ///
+    /// - Parameter atSchool: whether those of his own school are meant or those elsewhere; nil for all.
+    func clubs(of child: ChildRecord, on day: Day, atSchool: Bool? = nil) -> [LessonSlot] {
+        (groups[child.id] ?? [:]).keys.sorted().flatMap { published.days[$0] ?? [] }
+            .filter { one in one.day == day && atSchool.map { $0 == (one.school == child.schoolID) } ?? true }
+            .flatMap(\.lessons).filter { !$0.isCancelled }
+    }
+
+    /// Changed bells from the day itself on, holidays and the first day back.
+    func unusualDays(of child: ChildRecord) -> [UnusualDay] {
+        guard let home = homes[child.id] else { return [] }
+        return published.calendar(of: home, at: child.schoolID).unusualDays(from: day) { hours(of: child, on: $0) }
+    }
+
+    func menu(of school: UUID, on day: Day) -> [MenuMeal] { published.menus[school]?[day] ?? [] }
+
+    /// Whether the parents' notes cover all of a child's lessons of a coming day.
+    func isExcused(_ child: ChildRecord, on day: Day) -> Bool {
+        lessons(of: child, on: day).allSatisfy { lesson in
+            published.notes[child.id]?.contains { $0.covers(lesson.number, on: day) } ?? false
+        }
+    }
+
+    /// What was set last for a child in a subject, be it by his class's teacher or by that of his group.
+    ///
+    /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
+    func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
+        let places = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        return places.compactMap { homework[$0]?[subject] }.filter { !isTaughtToday || $0.day == day }.max { $0.day < $1.day }?.text
+    }
+
+    /// What was set beside that for a day: to everybody who learns with him, or to him.
+    func tasks(of child: ChildRecord, on due: Day) -> [Task] {
+        let places = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        return tasks.filter { task in task.due == due && (task.isForAll ? places.contains(task.group) : task.pupils.contains(child.id)) }
+    }
+}

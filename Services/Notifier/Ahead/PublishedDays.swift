@@ -1,0 +1,113 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// What other services have published of a day and the week after it, for some children, read in one statement.
+struct PublishedDays: Sendable {
+    /// A day of a class, or of a club, course or programme.
+    struct ClassDay: Sendable, Codable {
+        let day: Day
+        /// Who holds it; nil in the oldest rows.
+        let school: UUID?
+        let lessons: [LessonSlot]
+        let moves: [LessonMove]
+        let termName: String?
+        let termStarts: Day?
+    }
+
+    /// A note of absence.
+    struct Note: Sendable, Codable {
+        let from: Day
+        let until: Day
+        let lessons: WhenAbsenceIsTold.Lessons
+
+        func covers(_ number: Int, on day: Day) -> Bool { from <= day && day <= until && lessons.contains(number) }
+    }
+
+    private struct Hours: Sendable, Codable {
+        let holidays: [SchoolHolidays]
+        let changedBells: [ChangedBells]
+    }
+
+    private struct Menu: Sendable, Codable {
+        let day: Day
+        let meals: [MenuMeal]
+    }
+
+    private enum Row: Sendable {
+        case day(ClassDay)
+        case calendar(SchoolDaysChanged)
+        case hours(Hours)
+        case menu(Menu)
+        case note(Note)
+    }
+
+    /// By class or group, oldest first.
+    private(set) var days: [UUID: [ClassDay]] = [:]
+    /// By school and day.
+    private(set) var menus: [UUID: [Day: [MenuMeal]]] = [:]
+    /// By child.
+    private(set) var notes: [UUID: [Note]] = [:]
+    private var calendars: [UUID: SchoolDays] = [:]
+    private var hours: [UUID: Hours] = [:]
+
+    init(of children: [ChildRecord], classes: [UUID], groups: [UUID], from day: Day, in tx: borrowing Transaction) throws {
+        let schools: [UUID] = Array(Set(children.map(\.schoolID)))
+        let last: Day = day + WhatComes.reach
+        let rows: [(owner: UUID, row: Row)] = try tx.records(
+            """
+            select 'day' as part, class_id as owner, day, jsonb_build_object(
+                'day', day, 'school', school_id, 'lessons', lessons, 'moves', coalesce(moves, '[]'),
+                'termName', term_name, 'termStarts', term_starts) as body
+            from (
+                select * from class_day where class_id = any(\(classes + groups)) and day between \(day) and \(last)
+                union all
+                select later.* from unnest(\(classes)) as wanted (id) cross join lateral (
+                    select * from class_day where class_id = wanted.id and day > \(day)
+                        and lessons @? '$[*] ? (@.isCancelled == false && @.isClub == false)'
+                    order by day limit 1) as later
+                where later.day > \(last)) as known
+            union all
+            select 'calendar', school_id, null, days from \(Directory.calendars) c where school_id = any(\(schools))
+            union all
+            select 'hours', school_id, null, jsonb_build_object('holidays', holidays, 'changedBells', changed_bells)
+            from school_hours where school_id = any(\(schools))
+            union all
+            select 'menu', school_id, day, jsonb_build_object('day', day, 'meals', meals) from published_menu
+            where school_id = any(\(schools)) and day > \(day) and day <= \(last) and not ended
+            union all
+            select 'note', child_id, null, jsonb_build_object(
+                'from', from_on, 'until', until_on, 'lessons', jsonb_build_object('first', first_lesson, 'last', last_lesson))
+            from absence_note where child_id = any(\(children.map(\.id))) and until_on > \(day) and not ended
+            order by day
+            """
+        ) { row in
+            let read: Row =
+                switch try row["part", as: String.self] {
+                case "day": try .day(row["body", as: JSON<ClassDay>.self].value)
+                case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
+                case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
+                case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
+                default: try .note(row["body", as: JSON<Note>.self].value)
+                }
+            return (owner: try row["owner"], row: read)
+        }
+        for (owner, row) in rows {
+            switch row {
+            case .day(let one): days[owner, default: []].append(one)
+            case .calendar(let told): calendars[owner] = SchoolDays(told)
+            case .hours(let told): hours[owner] = told
+            case .menu(let menu): menus[owner, default: [:]][menu.day, default: []] += menu.meals
+            case .note(let note): notes[owner, default: []].append(note)
+            }
+        }
+    }
+
+    func calendar(of schoolClass: UUID, at school: UUID) -> ClassCalendar {
+        ClassCalendar(
+            classID: schoolClass, schoolDays: calendars[school] ?? SchoolDays(), holidays: hours[school]?.holidays ?? [],
+            changedBells: hours[school]?.changedBells ?? [])
+    }
+}

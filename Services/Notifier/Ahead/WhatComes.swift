@@ -1,0 +1,121 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+
+/// What lies ahead of a child after a day, as far as one reader may know it. Home and both letters tell it.
+struct WhatComes: Sendable {
+    /// A child's own lessons of one day.
+    struct SchoolDay: Sendable {
+        let day: Day
+        /// When the first lesson begins and the last one ends; clubs do not count.
+        let begins: TimeOfDay
+        let ends: TimeOfDay
+        /// The lessons and clubs that are held, in the order in which they begin.
+        let timetable: [LessonSlot]
+        /// The lessons with a control work.
+        var works: [LessonSlot] = []
+        var homework: [(subject: String, text: String)] = []
+        /// What hangs on the homework's tasks, in the same order.
+        var homeworkFiles: [(task: UUID, file: HomeworkFile)] = []
+        /// What the kitchen offers; not what is ordered for the child, which only Canteen knows.
+        var menu: [MenuMeal] = []
+        /// Whether the parents' notes cover all its lessons.
+        var isExcused = false
+    }
+
+    /// A lesson that is not as in the timetable.
+    struct Change: Sendable, Equatable {
+        enum Kind: Sendable, Equatable {
+            case cancelled, added
+            case replaces(subject: String)
+            case movedTo(day: Day, number: Int)
+            case movedFrom(day: Day)
+        }
+
+        let lessonID: UUID
+        let day: Day
+        let number: Int
+        let subject: String
+        let kind: Kind
+    }
+
+    /// How many days ahead unusual days are told.
+    static let reach: Int = 7
+
+    /// The day from which it is seen.
+    let today: Day
+    /// Nil while Journal has published no later lesson: it publishes seven days ahead.
+    let nextDay: SchoolDay?
+    /// The changed lessons after today and through the next school day, so of a day that is cancelled whole too.
+    let changes: [Change]
+    /// Changed bells and holidays within ``reach``, and the end of holidays that have begun; the nearest first.
+    let unusual: [UnusualDay]
+
+    var isEmpty: Bool { nextDay == nil && changes.isEmpty && unusual.isEmpty }
+
+    /// Those of ``unusual`` whose eve is today.
+    var imminent: [UnusualDay] { unusual.filter { $0.eve == today } }
+}
+
+extension WhatComes {
+    init(_ child: ChildRecord, for sharing: Sharing, _ modules: ConnectedModules, from material: LessonMaterial) {
+        let today: Day = material.day
+        var next: SchoolDay? = material.nextSchoolDay(of: child).flatMap { Self.schoolDay($0, of: child, sharing, material) }
+        if let day = next, sharing.meals, modules.has(.canteen), !day.isExcused {
+            next?.menu = material.menu(of: child.schoolID, on: day.day)
+        }
+        let last: Day = next?.day ?? today + Self.reach
+        let changed: [LessonMaterial.ClassDay] = material.days(of: child).filter { today < $0.day && $0.day <= last }
+        self.init(
+            today: today, nextDay: next,
+            changes: sharing.diary ? changed.flatMap { Self.changes(on: $0, of: child, material) } : [],
+            unusual: material.unusualDays(of: child).filter { $0.bellsDay != today })
+    }
+
+    private static func schoolDay(
+        _ day: Day, of child: ChildRecord, _ sharing: Sharing, _ material: LessonMaterial
+    ) -> SchoolDay? {
+        guard let hours = material.hours(of: child, on: day) else { return nil }
+        let lessons: [LessonSlot] = material.lessons(of: child, on: day)
+        let clubs: [LessonSlot] = sharing.diary ? material.clubs(of: child, on: day) : []
+        var next = SchoolDay(
+            day: day, begins: hours.begins, ends: hours.ends,
+            timetable: (lessons + clubs).sorted { $0.startsAt < $1.startsAt })
+        next.isExcused = sharing.attendance && !sharing.isPupil && material.isExcused(child, on: day)
+        guard sharing.diary else { return next }
+        next.works = lessons.filter { $0.work != nil }
+        let due: [LessonMaterial.Task] = material.tasks(of: child, on: day)
+        let taughtToday: Set<String> = Set(material.lessons(of: child, on: material.day).map(\.subject))
+        // A teacher may name a day on which his subject is not taught.
+        for subject in (lessons.map(\.subject) + due.map(\.subject)).withoutRepeats {
+            let tasks: [LessonMaterial.Task] = due.filter { $0.subject == subject }
+            let set: String? = material.homework(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
+            let last: String? = lessons.contains { $0.subject == subject } ? set : nil
+            let texts: [String] = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
+            if !texts.isEmpty { next.homework.append((subject, texts.joined(separator: "; "))) }
+            next.homeworkFiles += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }
+        }
+        return next
+    }
+
+    private static func changes(
+        on stored: LessonMaterial.ClassDay, of child: ChildRecord, _ material: LessonMaterial
+    ) -> [Change] {
+        let day: Day = stored.day
+        let inPlace: [Change] = material.own(stored.lessons, of: child.id).compactMap { lesson -> Change? in
+            let held: Change.Kind? = lesson.isAdded == true ? .added : lesson.insteadOf.map { .replaces(subject: $0) }
+            guard let kind: Change.Kind = lesson.isCancelled ? .cancelled : held else { return nil }
+            return Change(lessonID: lesson.lessonID, day: day, number: lesson.number, subject: lesson.subject, kind: kind)
+        }
+        let moved: [Change] = stored.moves.compactMap { move -> Change? in
+            guard material.learns(child.id, move.subject, in: move.groupID) else { return nil }
+            let leaves: Bool = move.from.day == day
+            return Change(
+                lessonID: move.lessonID, day: day, number: leaves ? move.from.number : move.to.number,
+                subject: move.subject,
+                kind: leaves ? .movedTo(day: move.to.day, number: move.to.number) : .movedFrom(day: move.from.day))
+        }
+        return (inPlace + moved).sorted { ($0.number, $0.subject) < ($1.number, $1.subject) }
+    }
+}

@@ -1,0 +1,47 @@
+import Foundation
+import Kernel
+import Web
+
+/// A day on which a family cannot go by its habit.
+enum UnusualDay: Sendable, Equatable {
+    /// Other bells ring. `name` is the school's for them; nil says that they were announced and are called off.
+    case bells(day: Day, name: String?, begins: TimeOfDay, ends: TimeOfDay)
+    /// Holidays, or days off with their name. `eve` is the last school day before them; `back` is nil while the school
+    /// has entered no later term.
+    case holidays(first: Day, last: Day, name: String?, eve: Day, back: Day?)
+    /// The first school day after holidays; `begins` is nil until its lessons are published.
+    case firstDayBack(day: Day, begins: TimeOfDay?)
+
+    /// Its first day.
+    var day: Day {
+        switch self {
+        case .bells(let day, _, _, _), .holidays(let day, _, _, _, _), .firstDayBack(let day, _): day
+        }
+    }
+
+    /// The day on whose evening families are told.
+    var eve: Day { if case .holidays(_, _, _, let eve, _) = self { eve } else { day - 1 } }
+
+    var bellsDay: Day? { if case .bells(let day, _, _, _) = self { day } else { nil } }
+}
+
+extension Words {
+    /// With dates and never «tomorrow»: it may be read on another day.
+    func line(_ unusual: UnusualDay) -> String {
+        switch unusual {
+        case .bells(let day, let name, let begins, let ends):
+            let hours: String = tr("lessons from %@ to %@", begins.text, ends.text)
+            return "\(format.longDate(day)): \(hours) (\(name ?? tr("the usual bells again")))"
+        case .holidays(let first, let last, let name, _, let back):
+            let days: String = first == last ? format.date(first) : format.days(first, last)
+            guard let name else {
+                guard let back else { return tr("Holidays from %@", format.date(first)) }
+                return tr("Holidays: %@; back to school on %@", days, format.date(back))
+            }
+            return tr("No lessons on %@", days) + (name.isEmpty ? "" : ": \(name)")
+        case .firstDayBack(let day, let begins):
+            let back: String = tr("%@: back to school after the holidays", format.longDate(day))
+            return back + (begins.map { ", " + tr("lessons from %@", $0.text) } ?? "")
+        }
+    }
+}
