@@ -356,11 +356,14 @@ public struct Charge: Command {
     public let portions: [SoldPortions]?
     /// None when no category covers anything of it.
     public let benefit: MealBenefit?
+    /// The school that served it, whose supplier is paid; none: the benefit's school, or else the child's present one.
+    public let schoolID: UUID?
 
     public init(
         chargeID: UUID, saleID: UUID, attempt: Int, personID: UUID, amount: Money, kind: PurchaseKind, what: String,
         tillID: UUID? = nil, by: UUID? = nil, soldAt: Date, expiresAt: Date? = nil, offlineDay: Day? = nil,
-        allowanceID: UUID? = nil, mealDay: Day? = nil, portions: [SoldPortions]? = nil, benefit: MealBenefit? = nil
+        allowanceID: UUID? = nil, mealDay: Day? = nil, portions: [SoldPortions]? = nil, benefit: MealBenefit? = nil,
+        schoolID: UUID? = nil
     ) {
         self.chargeID = chargeID
         self.saleID = saleID
@@ -378,6 +381,7 @@ public struct Charge: Command {
         self.mealDay = mealDay
         self.portions = portions
         self.benefit = benefit
+        self.schoolID = schoolID
     }
 
     public var aggregate: UUID { saleID }
@@ -387,7 +391,7 @@ public struct Charge: Command {
             chargeID: Example.charge, saleID: Example.sale, attempt: 1, personID: Example.child,
             amount: Money(kopecks: 10_450), kind: .personal, what: "Обед № 2", tillID: Example.till, by: Example.cashier,
             soldAt: Example.moment, expiresAt: Example.later, offlineDay: Example.day, allowanceID: Example.allowance,
-            mealDay: Example.day, portions: [.example], benefit: .example)
+            mealDay: Example.day, portions: [.example], benefit: .example, schoolID: Example.school)
     }
 }
 

@@ -37,6 +37,7 @@ def purchase(kind: str, charge: str, sale: str, person: str, amount: str, what: 
         "charge.soldAt": now, "now": now, "Int32(clamping: charge.attempt)": "1", "charge.kind.rawValue": f"'{kind}'::text",
         "charge.tillID": "null::uuid", "charge.by": "null::uuid", "charge.offlineDay": "null::date",
         "charge.expiresAt": "null::timestamptz", "charge.mealDay": "null::date", "charge.storedPortions": "null::jsonb",
+        "charge.schoolID": "null::uuid",
     }
 
 

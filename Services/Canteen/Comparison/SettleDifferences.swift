@@ -116,7 +116,8 @@ struct SettleDifferences {
         let charge = Charge(
             chargeID: Attempt.chargeID(of: sale.id, number: number), saleID: sale.id, attempt: number, personID: sale.personID,
             amount: sale.amount, kind: sale.kind, what: attempted.what, tillID: sale.tillID, by: attempted.soldBy, soldAt: sale.soldAt,
-            offlineDay: eatenOn, allowanceID: allowance, mealDay: sale.day, portions: meals.portions, benefit: meals.benefit)
+            offlineDay: eatenOn, allowanceID: allowance, mealDay: sale.day, portions: meals.portions, benefit: meals.benefit,
+            schoolID: sale.schoolID)
         try markAsked(charge.chargeID, in: transaction)
         try outbox.publish(charge, in: transaction)
     }

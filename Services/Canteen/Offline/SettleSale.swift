@@ -17,6 +17,9 @@ struct SettleSale {
     /// The id of the price list that the till sold by.
     let prices: UUID
 
+    /// For how many days after a pupil's last one a till may still know him: a move can be entered with an earlier day.
+    static let daysAfterMove: Int = 7
+
     struct Settled: Sendable, Equatable {
         let sale: Sale
         /// Whether the till may delete its copy; it must resend the sale while an earlier online attempt is pending.
@@ -25,7 +28,6 @@ struct SettleSale {
 
     /// - Throws: `SellGoods.Refused`.
     func run(now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Settled {
-        let person = try sale.buyerID(in: transaction)
         guard let (list, since) = try PriceList.kept(prices, of: sale.school, in: transaction) else {
             throw SellGoods.Refused.unknownPrices
         }
@@ -34,6 +36,7 @@ struct SettleSale {
         // The till's time within what can be: after its prices were given out, and not ahead of ours.
         let soldAt = min(max(sale.soldAt ?? now, since), now)
         let day = try Directory.zone(of: sale.school, in: transaction).day(of: soldAt)
+        let person = try buyer(on: day, in: transaction)
         let meal = priced.meal?.rawValue ?? "buffet"
         let (had, meals) = try sale.servings(priced, of: person, on: day, in: transaction)
         let isNew =
@@ -71,9 +74,23 @@ struct SettleSale {
                 chargeID: charge, saleID: sale.saleID, attempt: number, personID: person, amount: priced.amount, kind: sale.kind,
                 what: priced.description, tillID: sale.till?.id, by: sale.soldBy, soldAt: soldAt, expiresAt: nil, offlineDay: day,
                 allowanceID: try KnownAllowance.id(of: person, on: day, in: transaction), mealDay: day, portions: meals.portions,
-                benefit: meals.benefit),
+                benefit: meals.benefit, schoolID: sale.school),
             in: transaction)
         guard let stored = try Sale.sale(sale.saleID, in: transaction) else { throw NotYet("the sale is being written") }
         return Settled(sale: stored, isKept: true)
+    }
+
+    /// Returns the buyer, who is a pupil of the school now or was one when he ate.
+    private func buyer(on day: Day, in transaction: borrowing Transaction) throws -> UUID {
+        do {
+            return try sale.buyerID(in: transaction)
+        } catch SellGoods.Refused.noPupilHere {
+            guard case .person(let person) = sale.buyer else { throw SellGoods.Refused.noPupilHere }
+            let wasHere = try Directory.stays(ofPupils: [person], in: transaction).contains { stay in
+                stay.schoolID == sale.school && (0...Self.daysAfterMove).contains { stay.includes(day - $0) }
+            }
+            guard wasHere else { throw SellGoods.Refused.noPupilHere }
+            return person
+        }
     }
 }

@@ -62,7 +62,7 @@ struct ConfirmMeal {
             try sell(charged.filter { $0.bill?.state != .refused }, school: record.schoolID, in: transaction, at: now)
             + retry(charged.filter { $0.bill?.state == .refused }.compactMap(\.bill?.sale), in: transaction)
         let meals = try describe(attempts, among: charged, school: record.schoolID, in: transaction)
-        let charges = zip(attempts, meals).map { charge($0, $1, today: today, at: now) }
+        let charges = zip(attempts, meals).map { charge($0, $1, school: record.schoolID, today: today, at: now) }
         try outbox.publish(charges, in: transaction)
         CanteenNews.ordersChanged.note([record.schoolID])
         return charges.count
@@ -164,10 +164,10 @@ struct ConfirmMeal {
     /// Builds the charge command for an attempt.
     ///
     /// Statements list a charge under its posting day, so an earlier meal names its own: «Обед за 19 ноября».
-    private func charge(_ asked: Asked, _ meals: SoldMeals, today: Day, at now: Date) -> Charge {
+    private func charge(_ asked: Asked, _ meals: SoldMeals, school: UUID, today: Day, at now: Date) -> Charge {
         Charge(
             chargeID: asked.chargeID, saleID: asked.sale, attempt: asked.number, personID: asked.child, amount: asked.amount,
             kind: .collective, what: title(of: asked.child, saysDay: day != today), by: by, soldAt: now, mealDay: day,
-            portions: meals.portions, benefit: meals.benefit)
+            portions: meals.portions, benefit: meals.benefit, schoolID: school)
     }
 }

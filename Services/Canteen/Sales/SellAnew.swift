@@ -41,7 +41,7 @@ struct SellAnew {
                 chargeID: charge, saleID: id, attempt: 1, personID: sale.personID, amount: amount, kind: sale.kind,
                 what: Basket.Priced(items: items, amount: amount, meal: meal, goods: []).description, tillID: sale.tillID,
                 by: soldBy ?? nil, soldAt: sale.soldAt, offlineDay: sale.day, mealDay: sale.day, portions: meals.portions,
-                benefit: meals.benefit),
+                benefit: meals.benefit, schoolID: sale.schoolID),
             in: transaction)
         return (true, id)
     }

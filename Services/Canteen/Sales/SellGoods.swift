@@ -95,7 +95,7 @@ struct SellGoods {
                 chargeID: charge, saleID: saleID, attempt: 1, personID: person, amount: priced.amount, kind: kind,
                 what: priced.description, tillID: till?.id, by: soldBy, soldAt: time,
                 expiresAt: now.addingTimeInterval(Self.timeToLive), offlineDay: nil, allowanceID: nil, mealDay: day,
-                portions: meals.portions, benefit: meals.benefit),
+                portions: meals.portions, benefit: meals.benefit, schoolID: school),
             in: transaction)
         return Sale(
             id: saleID, schoolID: school, tillID: till?.id, tillName: till?.name ?? "", personID: person, kind: kind,

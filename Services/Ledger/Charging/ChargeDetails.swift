@@ -10,10 +10,13 @@ struct ChargeDetails: Codable, Sendable {
     let benefit: MealBenefit?
     /// The account from which the benefit is paid.
     let budgetAccountID: UUID?
+    /// The school that served it, whose supplier is paid; nil for the child's present one.
+    let servedBy: UUID?
 
     init(_ charge: Charge) {
         (mealDay, portions, benefit) = (charge.mealDay, charge.portions, charge.benefit)
         budgetAccountID = charge.benefit.map { OrganisationAccount.municipality.id(of: $0.schoolID) }
+        servedBy = charge.schoolID ?? charge.benefit?.schoolID
     }
 }
 

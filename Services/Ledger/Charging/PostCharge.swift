@@ -6,8 +6,8 @@ import Postgres
 extension SQL {
     /// Posts one charge at little more than the cost of its row: of a child whose account is open, holds no money back and has no subsidy,
     /// and who may spend it. It answers one row, what `decide_charges` answers beyond what is known already; or none, and then nothing was
-    /// done: what is declined or paid otherwise goes the way of many. So does a meal of an earlier month, which may be closed.
-    /// The rules are the same functions.
+    /// done: what is declined or paid otherwise goes the way of many. So does a meal of an earlier month, which may be closed,
+    /// and one that his former school served. The rules are the same functions.
     ///
     /// The child's own row stands for all his accounts. It is read with its lock: whoever waited for it reads what the one before him
     /// has left. The row that is inserted moves the account (`post_charge.sql`). It is refused as a duplicate when the charge is known, or
@@ -26,6 +26,7 @@ extension SQL {
             from meals_account m
             cross join lateral (select least(\(charge.offlineDay), (\(now) at time zone m.time_zone)::date) as business_on) days
             where m.person_id = \(charge.personID) and m.held = 0 and m.is_open and not m.subsidised
+                and m.school_id = coalesce(\(charge.schoolID), m.school_id)
                 and coalesce(\(charge.mealDay), days.business_on) >= date_trunc('month', \(now) at time zone m.time_zone)
                 and charge_refusal(
                     \(charge.expiresAt) < \(now), true, \(charge.offlineDay) is not null, true, \(charge.amount), m.balance,

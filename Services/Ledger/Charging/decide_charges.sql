@@ -1,4 +1,4 @@
--- revision 5
+-- revision 6
 -- Deciding charges: many commands in one round trip and one transaction (design §5, §7).
 --
 -- The accounts are locked first, in the order of their ids, so that two copies that share accounts wait for each
@@ -83,10 +83,11 @@ begin
                     select case when c.details ? 'benefit' then budget_parts(m.id, eaten.day, c.details -> 'benefit') end as shares offset 0
                 ) offered offset 0
             ) p
-            -- A school's budget pays that school's supplier, also when the child has moved since.
+            -- The supplier of the school that served it is paid, also when the child has moved since.
             left join lateral (
                 select books.school_id, books.supplier_id from school_books books
-                where p.total > 0 and books.school_id = (c.details #>> '{benefit,schoolID}')::uuid limit 1
+                where books.school_id = nullif(
+                    coalesce(c.details ->> 'servedBy', c.details #>> '{benefit,schoolID}')::uuid, m.school_id) limit 1
             ) served on true
             -- The allowance this charge may use up: the one it names, else the child's own that no till holds.
             left join lateral (
@@ -153,9 +154,11 @@ begin
             ) j);
 
         -- What is paid with own money alone is one row, which moves the account (`post_charge.sql`). What the budget or
-        -- subsidies pay, in part or in full, is a transfer with an entry for each purse.
+        -- subsidies pay, in part or in full, is a transfer with an entry for each purse. So is what another school served.
         with d as materialized (
-            select u.*, u.reason is null and u.subsidy_total + u.budget_total = 0 as is_own from unnest(decided) u
+            select u.*, u.reason is null and u.subsidy_total + u.budget_total = 0
+                and coalesce(u.details ->> 'servedBy', u.details #>> '{benefit,schoolID}', u.school_id::text)::uuid = u.school_id as is_own
+            from unnest(decided) u
         ), split as materialized (
             select * from d where d.reason is null and not d.is_own
         ), kept as (

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -39,11 +40,14 @@ struct CloseMealMonth {
         let wording = try MonthWording(of: school, in: transaction)
         guard wording.signers.isComplete else { throw Refused.noSigners }
         var closing = try firstOpen ?? firstOfMeals(books, in: transaction)
-        // A charge asks for its month under its account's lock, so none slips in. Pupils who have moved away may still get a refund.
+        let classes = try Directory.classes(ofSchool: school, in: transaction).map(\.id)
+        let former = try Directory.stays(inClasses: classes, in: transaction).filter { $0.until != nil }
+        // A charge asks for its month under its account's lock, so none slips in. Pupils who have moved away may still be charged or refunded.
         try transaction.execute(
             """
             select from meals_account where id = any(array(
                 select id from meals_account where school_id = \(school)
+                union select unnest(\(former.map { Account.id(of: $0.personID) })::uuid[])
                 union select account_id from budget_part where school_id = \(school) and month >= \(closing.first)))
             order by id for update
             """)
