@@ -46,7 +46,9 @@ struct SweepMealDocuments: RepeatedWork {
             where month < \(month) and (document <> '' or reason not in ('', '—'))
             """)
         let struck = try await database.execute("update struck_day set reason = '—' where day < \(month) and reason <> '—'")
-        return documents + closed + struck
+        let corrected = try await database.execute(
+            "update corrected_day set document = '', reason = '—' where month < \(month) and reason not in ('', '—')")
+        return documents + closed + struck + corrected
     }
 
     /// Deletes a batch of old documents and publishes each as ended, so that Ledger erases whose it was.

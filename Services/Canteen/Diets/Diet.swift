@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -78,8 +79,9 @@ struct ChangeDiets {
         _ id: UUID, _ kind: Diet.Kind, _ what: String, until: Day?, in transaction: borrowing Transaction, at now: Date
     ) throws {
         guard try !HealthConsent.isTakenBack(for: child, in: transaction) else { throw Refused.noConsent }
-        let count = try transaction.first("select count(*) from diet where person_id = \(child) and ended_at is null", as: Int.self) ?? 0
-        guard count < Self.maximumCount else { throw Refused.tooMany }
+        let zone = try Directory.child(child, in: transaction).map { try Directory.zone(of: $0.schoolID, in: transaction) }
+        let held = try Diet.forFamily(of: child, on: (zone ?? .moscow).day(of: now), in: transaction)
+        guard held.count(where: { $0.id != id }) < Self.maximumCount else { throw Refused.tooMany }
         try transaction.execute(
             """
             insert into diet (id, person_id, kind, what, until_on, said_by, said_at, confirmed_by, confirmed_at)

@@ -18,6 +18,9 @@ struct CompensationList: Sendable {
         /// The days of the month itself, without corrections of closed months.
         let own: [Compensation.HomeDay]
         let corrections: [Compensation.HomeDay]
+        let overpaid: Compensation.Overpaid?
+        /// What the family is paid by this list: `amount`, less an earlier overpayment, and not below zero.
+        let toBePaid: Money
 
         var amount: Money { (own + corrections).map(\.amount).total }
 
@@ -34,10 +37,13 @@ struct CompensationList: Sendable {
     let children: [Child]
 
     var total: Money { children.map(\.amount).total }
+    var toBePaid: Money { children.map(\.toBePaid).total }
 
     init(_ month: SheetMonth, for visit: Visit, in transaction: borrowing Transaction) throws {
         let booked = try BookedMonth.of(visit.uuid("school"), month, in: transaction)
-        let days = try Compensation(of: booked, today: visit.today, in: transaction).days
+        let compensation = try Compensation(of: booked, today: visit.today, in: transaction)
+        let days = compensation.days
+        let toBePaid = compensation.toBePaid
         let naming = try MonthNaming(booked, people: Set(days.map(\.person)), isOfAccounts: false, for: visit, in: transaction)
         self.naming = naming
         let byChild = Dictionary(grouping: days, by: \.person).sortedByName { naming.order(of: $0.key) }
@@ -48,7 +54,8 @@ struct CompensationList: Sendable {
                 id: id, person: person, who: naming.pupil(person),
                 schoolClass: naming.schoolClass(of: person, on: days.last?.day ?? month.last),
                 documents: Set(days.map(\.document)).sorted().joined(separator: "; "), own: days.filter { $0.day >= month.first },
-                corrections: days.filter { $0.day < month.first })
+                corrections: days.filter { $0.day < month.first }, overpaid: compensation.overpaid[person],
+                toBePaid: toBePaid[person] ?? .zero)
         }
     }
 
@@ -56,7 +63,7 @@ struct CompensationList: Sendable {
     ///
     /// A real id beside a name would open that child's account to her (D-05). An alias derives from the child's first
     /// document, which she never sees; one derived from the child's id she could compute for every account.
-    private static func identifiers(
+    static func identifiers(
         of people: [UUID], at school: UUID, for visit: Visit, in transaction: borrowing Transaction
     ) throws -> [UUID] {
         let decision = try Directory.decide(visit.viewer, .seeMealNames, about: .school(school), on: visit.today, in: transaction)
@@ -80,15 +87,27 @@ struct CompensationList: Sendable {
     func notes(of child: Child) -> [String] {
         let visit = naming.visit
         let fed = child.days(.fed)
-        let corrections = [Compensation.State.fed, .paid].compactMap { state -> String? in
-            let own = child.corrections.filter { $0.state == state }
+        let unexplained = child.corrections.filter(\.reason.isEmpty)
+        let recounted = [true, false].compactMap { isFed -> String? in
+            let own = unexplained.filter { ($0.state == .fed) == isFed }
             guard !own.isEmpty else { return nil }
             let days = visit.format.list(of: own.map(\.day))
             let sum = visit.format.signed(own.map(\.amount).total)
-            return state == .fed
-                ? visit.tr("Correction: fed at school on %@, %@", days, sum) : visit.tr("Correction: %@ reckoned anew, %@", days, sum)
+            return isFed ? visit.tr("Correction: fed at school on %@, %@", days, sum) : visit.tr("Correction: %@ reckoned anew, %@", days, sum)
         }
-        return (fed.isEmpty ? [] : [visit.tr("Fed at school: %@", visit.format.list(of: fed))]) + corrections
+        let decided = Dictionary(grouping: child.corrections.filter { !$0.reason.isEmpty }, by: \.reason).sorted { $0.key < $1.key }
+            .map { reason, own in
+                let sum = visit.format.signed(own.map(\.amount).total)
+                return visit.tr("Correction for %@: %@, %@", visit.format.list(of: own.map(\.day)), reason, sum)
+            }
+        var notes = (fed.isEmpty ? [] : [visit.tr("Fed at school: %@", visit.format.list(of: fed))]) + recounted + decided
+        if let before = child.overpaid?.before, before > .zero {
+            notes.append(visit.tr("Overpaid in earlier months: %@", visit.format.money(before)))
+        }
+        if let after = child.overpaid?.after, after > .zero {
+            notes.append(visit.tr("Overpaid, to be withheld from later lists: %@", visit.format.money(after)))
+        }
+        return notes
     }
 
     var paper: Paper {
@@ -102,12 +121,12 @@ struct CompensationList: Sendable {
             let unpaid = child.struck.map { "\(visit.format.list(of: $0.days)): \($0.reason)" } + notes(of: child)
             return TableRow([
                 .number(place + 1), .text(child.who), .text(child.schoolClass), .text(child.documents), .number(child.own.count),
-                .number(child.days(.paid).count), .text(reckoning(of: child)), .text(unpaid.joined(separator: "; ")), .money(child.amount),
+                .number(child.days(.paid).count), .text(reckoning(of: child)), .text(unpaid.joined(separator: "; ")), .money(child.toBePaid),
             ])
         }
         let paid = children.reduce(0) { $0 + $1.days(.paid).count }
         let sum = TableRow(
-            [.empty, .text(visit.tr("Altogether")), .empty, .empty, .empty, .number(paid), .empty, .empty, .money(total)], .total)
+            [.empty, .text(visit.tr("Altogether")), .empty, .empty, .empty, .number(paid), .empty, .empty, .money(toBePaid)], .total)
         let table = DataTable(name: visit.tr("Compensation"), columns: columns, rows: rows + [sum], repeatedColumns: 2)
         let blocks: [Paper.Block] = (naming.notClosed.map { [.notice($0)] } ?? []) + [.table(table)]
         return naming.paper(

@@ -22,6 +22,9 @@ struct CompensationPage: Page {
         let reckoning: String
         let amount: Money
         let amountText: String
+        /// The amount less an earlier overpayment, and not below zero.
+        let toBePaid: Money
+        let toBePaidText: String
         let struck: [Struck]
         let notes: [String]
     }
@@ -34,6 +37,12 @@ struct CompensationPage: Page {
     let children: [Child]
     let total: Money
     let totalText: String
+    let toBePaid: Money
+    let toBePaidText: String
+    /// The address of the corrections of closed months; nil without such months, and for a user who may make none.
+    let corrections: String?
+    /// Says for how many children a recount of closed months waits.
+    let waiting: String?
     /// The fields for striking days out; empty in a closed month and for a user who may not do that.
     let fields: [Field]
     let striking: String
@@ -47,9 +56,10 @@ struct CompensationPage: Page {
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = StrikeOutDays.inputs
         let shown = form.reader?[inputs.month] ?? SheetMonth(askedIn: visit)
-        let (list, mayStrike) = try await database.read { tx in
+        let (list, mayStrike, closed) = try await database.read { tx in
             let decision = try Directory.decide(visit.viewer, .manageSubsidies, about: .school(school), on: visit.today, in: tx)
-            return (try CompensationList(shown, for: visit, in: tx), decision == .allowed)
+            let closed = try decision == .allowed ? ClosedCompensation(of: school, today: visit.today, in: tx) : nil
+            return (try CompensationList(shown, for: visit, in: tx), decision == .allowed, closed)
         }
         let isClosed = list.naming.booked.isClosed
         let format = visit.format
@@ -61,11 +71,15 @@ struct CompensationPage: Page {
             xlsx: Routes.address("/canteen/schools/{school}/compensation.xlsx", school, query: ["month": shown.iso]),
             back: shown.start(at: school), backTitle: visit.tr("Month of meals"))
         (month, total, totalText) = (shown.iso, list.total, format.money(list.total))
+        toBePaid = list.toBePaid
+        toBePaidText = format.money(list.toBePaid)
+        corrections = closed.map { _ in Routes.address("/canteen/schools/{school}/compensation/corrections", school) }
+        waiting = closed?.waitingWords(visit)
         children = list.children.map { child in
             Child(
                 id: child.id, who: child.who, schoolClass: child.schoolClass, documents: child.documents, paidDays: child.days(.paid),
                 paidText: format.list(of: child.days(.paid)), reckoning: list.reckoning(of: child), amount: child.amount,
-                amountText: format.money(child.amount),
+                amountText: format.money(child.amount), toBePaid: child.toBePaid, toBePaidText: format.money(child.toBePaid),
                 struck: child.struck.map { Struck(days: $0.days.map(\.iso), daysText: format.list(of: $0.days), reason: $0.reason) },
                 notes: list.notes(of: child))
         }
@@ -83,5 +97,14 @@ struct CompensationPage: Page {
         nothing = .empty(
             visit.tr("Nobody is compensated in this month"),
             visit.tr("A child comes onto this list with a category for those taught at home, and his document."))
+    }
+}
+
+extension ClosedCompensation {
+    /// Returns the sentence that counts who waits for a recount; nil if nobody does.
+    func waitingWords(_ visit: Visit) -> String? {
+        let count: Int = waiting.count
+        guard count > 0 else { return nil }
+        return visit.trn(count, "Closed months wait for a recount: %d child.", "Closed months wait for a recount: %d children.")
     }
 }

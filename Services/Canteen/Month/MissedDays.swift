@@ -72,6 +72,26 @@ enum MissedDays {
         return Set(whole.map { FedDay.Key(person: $0.0, day: $0.1) })
     }
 
+    /// Returns by class the days on which these pupils ate and no lessons are known: the register says nothing of those.
+    static func unchecked(
+        _ fed: [FedDay.Key], in month: SheetMonth, _ roster: MonthRoster, _ transaction: borrowing Transaction
+    ) throws -> [UUID?: Set<Day>] {
+        let known: [(UUID, [Day])] = try transaction.rows(
+            """
+            select class_id, array_agg(day) from class_lessons
+            where class_id = any(\(Array(roster.titles.classes.keys))) and day between \(month.first) and \(month.last)
+                and numbers <> '{}'
+            group by class_id
+            """, as: UUID.self, [Day].self)
+        let taught: [UUID?: [Day]] = Dictionary(known.map { (Optional($0), $1) }) { $1 }
+        var unchecked: [UUID?: Set<Day>] = [:]
+        for one in fed {
+            let schoolClass: UUID? = roster.seat(of: one.person, on: one.day)?.classID
+            if taught[schoolClass]?.contains(one.day) != true { unchecked[schoolClass, default: []].insert(one.day) }
+        }
+        return unchecked
+    }
+
     /// Returns the whole days on which these pupils are absent according to their parents' notes.
     static func byNotes(of pupils: [UUID], in month: SheetMonth, _ transaction: borrowing Transaction) throws -> Set<FedDay.Key> {
         let notes = try transaction.rows(

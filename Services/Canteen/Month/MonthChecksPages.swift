@@ -24,6 +24,12 @@ struct MonthChecksPage: Page {
         let isOpen: Bool
     }
 
+    /// Days on which classes ate, and which could not be held against the register.
+    struct Unchecked: Encodable, Sendable, Equatable {
+        let classes: String
+        let days: String
+    }
+
     static let template = "month/checks"
     let title: String
     let section = "month"
@@ -35,6 +41,7 @@ struct MonthChecksPage: Page {
     let checks: [Check]
     /// The titles of the checks that found nothing.
     let passed: [String]
+    let unchecked: [Unchecked]
     let back: String
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -55,7 +62,18 @@ struct MonthChecksPage: Page {
                 kind: kind.rawValue, title: kind.title(visit), advice: kind.advice(visit), count: items.count,
                 items: items.sorted { $0.who.folded.compare($1.who.folded, options: .numeric) == .orderedAscending }, isOpen: kind == first)
         }
-        passed = MonthChecks.Kind.allCases.filter { found[$0] == nil }.map { $0.title(visit) }
+        passed = MonthChecks.Kind.allCases.filter { found[$0] == nil }.map { kind in
+            guard kind == .absent, let days = read.uncheckedDays else { return kind.title(visit) }
+            return visit.tr("%@, except for %@", kind.title(visit), days)
+        }
+        unchecked = Dictionary(grouping: read.unchecked.keys) { read.unchecked[$0]?.sorted() ?? [] }
+            .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+            .map { days, classes in
+                let names: [String] = classes.map { naming.schoolClass($0) }
+                return Unchecked(
+                    classes: names.sorted { $0.compare($1, options: .numeric) == .orderedAscending }.joined(separator: ", "),
+                    days: visit.format.list(of: days))
+            }
     }
 
     private static func item(_ subject: MonthChecks.Finding.Subject, _ findings: [MonthChecks.Finding], _ naming: MonthNaming) -> Item {
@@ -101,9 +119,11 @@ struct MonthStepsPage: Page {
     let steps: [Step]
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (read, compensation) = try await database.read { tx in
+        let (read, compensation, closed) = try await database.read { tx in
             let read = try CheckedMonth(for: visit, in: tx)
-            return (read, try Compensation(of: read.naming.booked, today: visit.today, in: tx))
+            let booked = read.naming.booked
+            let closed = try booked.isFirstOpen ? ClosedCompensation(of: booked.school, today: visit.today, in: tx) : nil
+            return (read, try Compensation(of: booked, today: visit.today, in: tx), closed)
         }
         let booked = read.naming.booked
         let agreement = AgreementShown(read.agreement, read.naming)
@@ -114,6 +134,12 @@ struct MonthStepsPage: Page {
             return count == 0 ? nil : "\(kind.title(visit)): \(count)."
         }
         let children = Set(compensation.days.map(\.person)).count
+        let unchecked: String? = read.uncheckedDays.map { visit.tr("Absences could not be checked for %@.", $0) }
+        let checked: Tag = unchecked == nil ? .plain(visit.tr("nothing found")) : .wait(visit.tr("checked in part"))
+        let listed: String =
+            children == 0
+            ? visit.tr("Nobody is compensated in this month") + "."
+            : visit.trn(children, "%d child on the list.", "%d children on the list.")
         title = visit.tr("Month of meals")
         steps = [
             Step(
@@ -125,15 +151,13 @@ struct MonthStepsPage: Page {
                 ? nil
                 : Step(
                     title: visit.tr("Look before closing"), address: checks,
-                    tag: found.isEmpty ? .plain(visit.tr("nothing found")) : .wait(visit.tr("to be looked at")),
-                    words: found.joined(separator: " ")),
+                    tag: found.isEmpty ? checked : .wait(visit.tr("to be looked at")),
+                    words: (found + [unchecked].compactMap(\.self)).joined(separator: " ")),
             Step(
                 title: visit.tr("Compensation at home"),
                 address: Routes.address("/canteen/schools/{school}/compensation", booked.school, query: query),
-                tag: children == 0 ? nil : .plain(visit.format.money(compensation.total)),
-                words: children == 0
-                    ? visit.tr("Nobody is compensated in this month") + "."
-                    : visit.trn(children, "%d child on the list.", "%d children on the list.")),
+                tag: children == 0 ? nil : .plain(visit.format.money(Array(compensation.toBePaid.values).total)),
+                words: [listed, closed?.waitingWords(visit)].compactMap(\.self).joined(separator: " ")),
         ].compactMap(\.self)
     }
 }
@@ -159,6 +183,13 @@ private struct CheckedMonth: Sendable {
     let agreement: MonthAgreement
     /// The problems found; empty in a closed month, to which today's documents and rates do not apply.
     let findings: [MonthChecks.Finding]
+    /// By class, the days with meals for which no lessons are known.
+    let unchecked: [UUID?: Set<Day>]
+
+    /// Those days of all classes, as a list; nil if there are none.
+    var uncheckedDays: String? {
+        unchecked.isEmpty ? nil : naming.visit.format.list(of: Set(unchecked.values.joined()).sorted())
+    }
 
     init(for visit: Visit, in transaction: borrowing Transaction) throws {
         let booked = try BookedMonth.of(visit.uuid("school"), SheetMonth(askedIn: visit), in: transaction)
@@ -167,6 +198,8 @@ private struct CheckedMonth: Sendable {
         agreement = try MonthAgreement(of: booked, in: transaction)
         findings =
             booked.isClosed ? [] : try MonthChecks(of: booked, days: days, naming.roster, today: visit.today, in: transaction).findings
+        let fed: [FedDay.Key] = days.map(\.key).filter { booked.month.contains($0.day) }
+        unchecked = try MissedDays.unchecked(fed, in: booked.month, naming.roster, transaction)
     }
 }
 

@@ -42,6 +42,19 @@ struct MonthRoutes {
             "/canteen/schools/{school}/compensation/restoring", .manageSubsidies, about: school, inputs: StrikeOutDays.restoring,
             again: { try await CompensationPage(for: $0, database, errors: $1) }
         ) { try await days.restore($0) }
+        let corrections = CorrectCompensation(database: database)
+        book.page("/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school, inputs: Input.saved) {
+            try await CompensationCorrectionsPage(for: $0, database)
+        }
+        book.form(
+            "/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school, inputs: CorrectCompensation.days,
+            again: { try await CompensationCorrectionsPage(for: $0, database, errors: $1) }
+        ) { try await corrections.correctDays($0) }
+        book.form(
+            "/canteen/schools/{school}/compensation/recount", .manageSubsidies, about: school, inputs: CorrectCompensation.recount,
+            again: { try await CompensationCorrectionsPage(for: $0, database, errors: $1) }
+        ) { try await corrections.recount($0) }
+        book.page("/canteen/sales/waiting", .topUpAtDesk, about: .anySchool) { try await WaitingCorrectionsPage(for: $0, database) }
         for file in Paper.File.allCases {
             book.file(
                 "/canteen/schools/{school}/meal-sheets.\(file.rawValue)", .seeMealSheets, about: school, holding: .names(.mealSheet),

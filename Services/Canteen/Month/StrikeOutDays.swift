@@ -70,7 +70,9 @@ struct StrikeOutDays {
     ) throws -> CompensationList.Child? {
         try BookedMonth.lock(school, in: transaction)
         let booked = try BookedMonth.of(school, month, in: transaction)
-        guard !booked.isClosed else { throw FieldErrors(inputs.month, visit.tr("The month is closed: its list does not change any more.")) }
+        guard !booked.isClosed else {
+            throw FieldErrors(inputs.month, visit.tr("The month is closed: change its days under «Correct a closed month»."))
+        }
         return try CompensationList(month, for: visit, in: transaction).children.first { $0.id == child }
     }
 

@@ -31,6 +31,7 @@ enum WhenMonthIsBooked {
         // A Ledger that was restored to before a closing tells the month as open again.
         try transaction.pipeline([
             "delete from month_account where \(own)", "delete from month_person where \(own)", "delete from compensated_day where \(own)",
+            "delete from overpaid_compensation where \(own)",
             """
             insert into month_account (school_id, month, person_id, paid_in_kopecks, balance_kopecks)
             select \(told.schoolID), \(month.first), *

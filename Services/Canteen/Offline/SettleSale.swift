@@ -11,7 +11,7 @@ import Postgres
 ///
 /// It is an ordinary sale, with the id that the till made. The charge is posted whatever the balance, and a shortfall
 /// becomes a visible debt. If the class has been charged for the same meal meanwhile, that charge is returned
-/// (`ReturnDoubleCharges`).
+/// (`ReturnDoubleCharges`). If another till has sold it, the accountant decides (`RepeatedMeal`).
 struct SettleSale {
     let sale: SellGoods
     /// The id of the price list that the till sold by.
@@ -64,6 +64,7 @@ struct SettleSale {
                 """)
         }
         try ReturnDoubleCharges.note(had, tillSale: sale.saleID, in: transaction)
+        try RepeatedMeal.note(sale.saleID, repeating: had, secondPortions: sale.secondPortions, in: transaction)
         let number =
             1 + (try transaction.first("select coalesce(max(number), 0) from attempt where sale_id = \(sale.saleID)", as: Int.self) ?? 0)
         let charge = Attempt.chargeID(of: sale.saleID, number: number)

@@ -29,6 +29,22 @@ struct DayReportPage: Page {
         let path: String?
     }
 
+    /// A meal that tills have sold twice.
+    struct Repeated: Encodable, Sendable, Equatable {
+        let who: String
+        let meal: MealKind
+        /// The meal, and when and where both sales were made.
+        let words: String
+        let price: String
+        let isReturnable: Bool
+        /// Where the decision is sent; nil for a user who may not decide.
+        let address: String?
+    }
+
+    /// Chooses among the schools of a user who works at several.
+    static let school: Input<UUID> = .identifier("school")
+    static let query: any Inputs = CanteenInputs.day.and(school).and(Input.saved)
+
     static let template = "purchases/day"
     let title: String
     let section: String
@@ -43,6 +59,8 @@ struct DayReportPage: Page {
     let refunds: [Difference]
     let differences: [Difference]
     let hasDifferences: Bool
+    let repeated: [Repeated]
+    let saved: String?
     /// Numbers of sales that have not come in, a sentence for each till.
     let missing: [String]
     /// A sentence on Ledger's total for the day and the time up to which it counts.
@@ -51,7 +69,7 @@ struct DayReportPage: Page {
     let unheard: String?
     /// The address of Ledger's settlement; only for the accountant.
     let books: String?
-    /// Whether the day has sales, all sums agree and no sale is missing.
+    /// Whether the day has sales, all sums agree, and no sale is missing or double.
     let isRight: Bool
     let nothing: StateBlock
 }
@@ -66,9 +84,10 @@ extension DayReportPage {
         let bookedDay = read.booked
         title = visit.tr("Sales and the accounts")
         section = permission == .sellAtTill ? "till" : "desk"
+        let place: String = visit.query(Self.school) == school.id ? "&school=\(school.id.text)" : ""
         days = Pager(
-            visit.tr("Day"), visit.format.longDate(day), before: "\(visit.path)?day=\(day - 1)", visit.tr("The day before"),
-            after: day < school.zone.day(of: visit.now) ? "\(visit.path)?day=\(day + 1)" : nil, visit.tr("The day after"))
+            visit.tr("Day"), visit.format.longDate(day), before: "\(visit.path)?day=\(day - 1)\(place)", visit.tr("The day before"),
+            after: day < school.zone.day(of: visit.now) ? "\(visit.path)?day=\(day + 1)\(place)" : nil, visit.tr("The day after"))
         rows = report.places.map { Self.row(Self.name(of: $0.place, visit), $0.count, $0.sold, $0.charged, visit) }
         hasRows = !rows.isEmpty
         total = Self.row(
@@ -94,6 +113,8 @@ extension DayReportPage {
         refunds = listed.filter(\.isRefund).map(\.row)
         differences = listed.filter { !$0.isRefund }.map(\.row)
         hasDifferences = !differences.isEmpty
+        repeated = read.repeated.map { Self.repeated($0, read, isNamed: isNamed, visit) }
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         missing = report.missing.map { one in
             visit.tr("%@: sales that have not come in: %@", one.till, one.numbers.map { "№ \($0)" }.joined(separator: ", "))
         }
@@ -106,9 +127,27 @@ extension DayReportPage {
                 ? visit.tr("%@ more are booked than the canteen has been told of.", visit.format.money(unheardOf))
                 : visit.tr("%@ less are booked than the canteen has been told of.", visit.format.money(-unheardOf))
         books = read.keepsBooks ? Routes.address("/ledger/settlement", query: ["month": String(day.iso.prefix(7))]) : nil
-        isRight = hasRows && differences.isEmpty && missing.isEmpty && unheard == nil
+        isRight = hasRows && differences.isEmpty && missing.isEmpty && repeated.isEmpty && unheard == nil
         nothing = .empty(
             visit.tr("Nothing was sold on this day"), visit.tr("What tills and classes sell stands here, beside what was charged."))
+    }
+
+    /// Returns the address of the accountant's report of a day.
+    static func address(of day: Day, at school: UUID, isSaved: Bool = false) -> String {
+        Routes.address("/canteen/sales", query: ["day": day, "school": school, "saved": isSaved ? 1 : nil])
+    }
+
+    private static func repeated(_ one: RepeatedMeal, _ read: Reading, isNamed: Bool, _ visit: Visit) -> Repeated {
+        let child: ChildRecord? = read.children[one.sale.personID]
+        let sales: [String] = [one.kept, one.sale].sorted { $0.soldAt < $1.soldAt }.map {
+            "\(visit.format.time($0.soldAt)), \(name(of: $0.tillName, visit))"
+        }
+        return Repeated(
+            who: child.map { isNamed ? FindBuyer.owner($0) : visit.tr("account %@", $0.accountNumber) } ?? "", meal: one.meal,
+            words: "\(visit.tr(one.meal.title)): \(sales.joined(separator: " · "))", price: visit.format.money(one.price),
+            isReturnable: one.isReturnable,
+            address: read.keepsBooks
+                ? Routes.address("/canteen/schools/{school}/sales/{sale}/repetition", read.school.id, one.sale.id) : nil)
     }
 
     private static func row(_ place: String, _ count: Int, _ sold: Money, _ charged: Money, _ visit: Visit) -> Row {
@@ -139,8 +178,8 @@ extension DayReportPage {
         let sold = one.sold.map { visit.tr("sold for %@", visit.format.money($0)) } ?? visit.tr("not sold")
         let charged = one.charged.map { visit.tr("charged %@", visit.format.money($0)) } ?? visit.tr("not charged")
         let words = one.kind == .takenBack && one.place == nil ? visit.tr("being taken back") : one.kind.words(visit)
-        // What waits for its answer is no purchase yet.
-        let isPurchase = read.seesPurchases && one.kind != .notAnswered && one.kind != .notHeard
+        // What waits for its answer is no purchase yet, and those of a pupil who has moved have gone with him.
+        let isPurchase = read.seesPurchases && child?.schoolID == read.school.id && one.kind != .notAnswered && one.kind != .notHeard
         return Difference(
             who: (isNamed ? child.map(FindBuyer.owner) : account) ?? "",
             what: place.compactMap(\.self).joined(separator: " · "), sums: one.kind.refund == nil ? "\(sold) · \(charged)" : sold,
@@ -168,22 +207,28 @@ private struct Reading: Sendable {
     let school: SchoolRecord
     let day: Day
     let report: DayReport
+    let repeated: [RepeatedMeal]
     let children: [UUID: ChildRecord]
     let booked: BookedDay?
     let keepsBooks: Bool
     let seesPurchases: Bool
 
     init(for visit: Visit, _ permission: Permission, in tx: borrowing Transaction) throws {
-        guard let school = try Directory.schools(of: visit.viewer, permission, in: tx).first else { throw Problem.notFound }
+        let schools = try Directory.schools(of: visit.viewer, permission, in: tx)
+        let chosen: UUID? = visit.query(DayReportPage.school)
+        guard let school = schools.first(where: { chosen == nil || $0.id == chosen }) else { throw Problem.notFound }
         let day = min(visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now), school.zone.day(of: visit.now))
         let report = try DayReport(school: school.id, day: day, in: tx)
-        let children = try Directory.children(Array(Set(report.differences.map(\.person))), in: tx)
+        let repeated = try RepeatedMeal.waiting(at: school.id, on: day, in: tx)
+        let people = Set(report.differences.map(\.person) + repeated.map(\.sale.personID))
+        let children = try Directory.children(Array(people), in: tx)
         let decided = try [Permission.topUpAtDesk, .seePurchases].map {
             try Directory.decide(visit.viewer, $0, about: .school(school.id), on: visit.today, in: tx)
         }
         self.school = school
         self.day = day
         self.report = report
+        self.repeated = repeated
         self.children = Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         booked = try BookedDay.of(school.id, on: day, in: school.zone, tx)
         keepsBooks = decided[0] == .allowed

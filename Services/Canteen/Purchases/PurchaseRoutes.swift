@@ -12,12 +12,17 @@ struct PurchaseRoutes {
 
     func add(to book: inout RouteBook) {
         let database = database
-        book.page("/canteen/till/day", .sellAtTill, about: .anySchool, inputs: CanteenInputs.day) {
+        book.page("/canteen/till/day", .sellAtTill, about: .anySchool, inputs: DayReportPage.query) {
             try await DayReportPage(for: $0, .sellAtTill, database)
         }
-        book.page("/canteen/sales", .seePurchases, about: .anySchool, inputs: CanteenInputs.day) {
+        book.page("/canteen/sales", .seePurchases, about: .anySchool, inputs: DayReportPage.query) {
             try await DayReportPage(for: $0, .seePurchases, database)
         }
+        let repeated = RepeatedMealForm(database: database, outbox: outbox)
+        book.post(
+            "/canteen/schools/{school}/sales/{sale}/repetition", .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: RepeatedMealForm.inputs
+        ) { try await repeated.decide($0) }
         book.page("/canteen/till/goods", .sellAtTill, about: .anySchool, inputs: ShiftGoods.query) {
             try await ShiftGoodsPage(ShiftGoods(for: $0, database), $0)
         }

@@ -54,8 +54,8 @@ extension Place {
             return visit.tr("Cancelled by the absence note: %@ is not charged.", visit.format.money(served.meal.price))
         case false?:
             let late = visit.tr("The child does not come, but you told so when the kitchen cooked already.")
-            return late + " "
-                + (rules?.isUneatenPaid == true ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
+            let isPaid = rules?.isUneatenPaid == true && !isCovered
+            return late + " " + (isPaid ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
         case nil:
             return day < visit.today ? nil : order.family == true ? visit.tr("Ordered by the family.") : visit.tr("Ordered with the class.")
         }

@@ -35,6 +35,7 @@ struct SellAnew {
             from sale where id = \(sale.id)
             returning sold_by
             """, as: UUID?.self)
+        try RepeatedMeal.carry(from: sale.id, to: id, without: without, in: transaction)
         try transaction.execute("insert into attempt (charge_id, sale_id, number, state) values (\(charge), \(id), 1, 'asked')")
         try outbox.publish(
             Charge(

@@ -90,6 +90,7 @@ struct SellGoods {
             """)
         guard inserted == 1 else { return try repeated(by: person, in: transaction) }
         try ReturnDoubleCharges.note(had, tillSale: saleID, in: transaction)
+        try RepeatedMeal.note(saleID, repeating: had, secondPortions: secondPortions, in: transaction)
         try outbox.publish(
             Charge(
                 chargeID: charge, saleID: saleID, attempt: 1, personID: person, amount: priced.amount, kind: kind,
