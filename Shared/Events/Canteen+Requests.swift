@@ -6,6 +6,7 @@ public struct CancelledMeal: Codable, Sendable, Equatable {
     public let day: Day
     /// breakfast, secondBreakfast, lunch or snack.
     public let meal: String
+    /// What the family would have paid, without the budget's part; zero where a subsidy pays an unknown part.
     public let price: Money
 
     public init(day: Day, meal: String, price: Money) {
@@ -31,11 +32,13 @@ public struct SaleUndone: Event {
     public let day: Day
     /// The part of the amount that meal categories had paid.
     public let fromBudget: Money?
+    /// The part of the amount that the child's subsidies had paid.
+    public let fromSubsidies: Money?
 
     public init(
         saleID: UUID, personID: UUID, schoolID: UUID, amount: Money, items: [SoldItem], reason: String, tillName: String, at: Date,
         day: Day,
-        fromBudget: Money? = nil
+        fromBudget: Money? = nil, fromSubsidies: Money? = nil
     ) {
         self.saleID = saleID
         self.personID = personID
@@ -47,6 +50,7 @@ public struct SaleUndone: Event {
         self.at = at
         self.day = day
         self.fromBudget = fromBudget
+        self.fromSubsidies = fromSubsidies
     }
 
     public var aggregate: UUID { saleID }
@@ -60,7 +64,7 @@ public struct SaleUndone: Event {
                     parts: [SoldPart(name: "Борщ с капустой и картофелем", quantity: 1)])
             ], reason: "не тот товар",
             tillName: "Касса 1", at: Example.moment, day: Example.day,
-            fromBudget: Money(kopecks: 2_000))
+            fromBudget: Money(kopecks: 2_000), fromSubsidies: Money(kopecks: 1_000))
     }
 }
 
@@ -108,5 +112,40 @@ public struct MealsCancelled: VersionedEvent {
             day: Example.day,
             saved: [CancelledMeal(day: Example.day + 1, meal: "lunch", price: Money(kopecks: 9_500))],
             late: [CancelledMeal(day: Example.day, meal: "lunch", price: Money(kopecks: 10_450))], ended: false)
+    }
+}
+
+/// A pupil has ordered or cancelled a meal of his own, so that it is no longer as it was.
+public struct PupilChangedMeal: Event {
+    public static let name = "canteen.meal.changed-by-pupil.v1"
+
+    public let personID: UUID
+    public let schoolID: UUID
+    /// breakfast, secondBreakfast, lunch or snack.
+    public let meal: String
+    /// The day of the meal.
+    public let day: Day
+    /// Whether the change holds for every day from `day` on.
+    public let isStanding: Bool
+    /// Whether the meal is ordered now.
+    public let isWanted: Bool
+    public let at: Date
+
+    public init(personID: UUID, schoolID: UUID, meal: String, day: Day, isStanding: Bool, isWanted: Bool, at: Date) {
+        self.personID = personID
+        self.schoolID = schoolID
+        self.meal = meal
+        self.day = day
+        self.isStanding = isStanding
+        self.isWanted = isWanted
+        self.at = at
+    }
+
+    public var aggregate: UUID { personID }
+
+    public static var example: PupilChangedMeal {
+        PupilChangedMeal(
+            personID: Example.child, schoolID: Example.school, meal: "lunch", day: Example.day + 1, isStanding: true,
+            isWanted: false, at: Example.moment)
     }
 }

@@ -52,11 +52,13 @@ public struct SaleCompleted: Event {
     public let chargeID: UUID
     /// What of the amount categories paid.
     public let fromBudget: Money?
+    /// What of the amount the child's subsidies paid.
+    public let fromSubsidies: Money?
 
     public init(
         saleID: UUID, personID: UUID, schoolID: UUID, amount: Money, kind: PurchaseKind, meal: String? = nil,
         items: [SoldItem], tillID: UUID? = nil, tillName: String, soldAt: Date, day: Day, chargeID: UUID,
-        fromBudget: Money? = nil
+        fromBudget: Money? = nil, fromSubsidies: Money? = nil
     ) {
         self.saleID = saleID
         self.personID = personID
@@ -71,6 +73,7 @@ public struct SaleCompleted: Event {
         self.day = day
         self.chargeID = chargeID
         self.fromBudget = fromBudget
+        self.fromSubsidies = fromSubsidies
     }
 
     public var aggregate: UUID { saleID }
@@ -85,7 +88,7 @@ public struct SaleCompleted: Event {
             parts: [SoldPart(name: "Борщ с капустой и картофелем", quantity: 1)])
             ],
             tillID: Example.till, tillName: "Касса 1", soldAt: Example.moment, day: Example.day, chargeID: Example.charge,
-            fromBudget: Money(kopecks: 2_000))
+            fromBudget: Money(kopecks: 2_000), fromSubsidies: Money(kopecks: 1_000))
     }
 }
 
@@ -106,10 +109,13 @@ public struct SaleRefused: Event {
     public let banned: [BannedGood]?
     /// None = personal: said by a version that knew no other.
     public let kind: PurchaseKind?
+    /// What of the amount categories would have paid.
+    public let fromBudget: Money?
 
     public init(
         saleID: UUID, personID: UUID, schoolID: UUID, amount: Money, reason: DeclineReason, items: [SoldItem],
-        tillName: String, at: Date, day: Day, banned: [BannedGood]? = nil, kind: PurchaseKind? = nil
+        tillName: String, at: Date, day: Day, banned: [BannedGood]? = nil, kind: PurchaseKind? = nil,
+        fromBudget: Money? = nil
     ) {
         self.saleID = saleID
         self.personID = personID
@@ -122,6 +128,7 @@ public struct SaleRefused: Event {
         self.day = day
         self.banned = banned
         self.kind = kind
+        self.fromBudget = fromBudget
     }
 
     public var aggregate: UUID { saleID }
@@ -136,7 +143,8 @@ public struct SaleRefused: Event {
             parts: [SoldPart(name: "Борщ с капустой и картофелем", quantity: 1)])
             ],
             tillName: "Касса 1", at: Example.moment, day: Example.day,
-            banned: [BannedGood(item: Example.product, name: "Лимонад", group: "напитки")], kind: .personal)
+            banned: [BannedGood(item: Example.product, name: "Лимонад", group: "напитки")], kind: .personal,
+            fromBudget: Money(kopecks: 2_000))
     }
 }
 

@@ -38,6 +38,7 @@ public enum EventCatalogue {
             service: "canteen",
             facts: [
                 SaleCompleted.self, SaleRefused.self, BansChanged.self, MenuPublished.self, DietTransferred.self, TillChanged.self, MealsCancelled.self,
+                PupilChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
             ]),
@@ -120,6 +121,7 @@ public enum EventCatalogue {
             "notifier",
             people + [
                 GroupChanged.self, ContactChanged.self, AccountChanged.self, ChargeAccepted.self, ChargeWithdrawn.self,
+                PupilChangedMeal.self,
                 TopUpPosted.self, RefundPosted.self, BalanceLow.self, SaleCompleted.self, SaleRefused.self, SaleUndone.self, MealsCancelled.self,
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self, MoneyMoved.self,
                 PassageRecorded.self, ClassDayChanged.self, LessonRecorded.self, MarkChanged.self,

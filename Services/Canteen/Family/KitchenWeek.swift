@@ -10,12 +10,27 @@ struct KitchenWeek: Sendable {
     /// The nearest days with a menu around the day.
     let neighbours: (before: Day?, after: Day?)
 
-    /// Returns the week around a day for each of these schools, by school id.
+    /// How many days ahead the first one that can be ordered is looked for: beyond the summer holidays.
+    private static let lookAhead: Int = 100
+
+    /// Returns the first day with a menu that a class can still order.
+    func firstOpenDay(for schoolClass: UUID?, at now: Date, in zone: SchoolZone) -> Day? {
+        calendar.served.sorted().first { rules.isOpen($0, at: now, in: zone) && !calendar.isDayOff($0, for: schoolClass) }
+    }
+
+    /// Returns the nearest days with a menu around the day that was asked for, or a later one.
+    func neighbours(of day: Day) -> (before: Day?, after: Day?) {
+        let known: [Day] = Array(calendar.served) + [neighbours.before, neighbours.after].compactMap(\.self)
+        return (known.filter { $0 < day }.max(), known.filter { $0 > day }.min())
+    }
+
+    /// Returns the week around a day, and the weeks after it, for each of these schools, by school id.
     static func of(_ schools: [UUID], around day: Day, in transaction: borrowing Transaction) throws -> [UUID: KitchenWeek] {
         guard !schools.isEmpty else { return [:] }
         let rows = try transaction.records(
             """
-            select school.id, \(MealCalendar.columns(from: day.monday, through: day.monday + 6)), \(MenuOfDay.neighbourColumns(of: day)),
+            select school.id, \(MealCalendar.columns(from: day.monday, through: day.monday + lookAhead)),
+                \(MenuOfDay.neighbourColumns(of: day)),
                 closes_at, is_day_before, is_uneaten_paid
             from unnest(\(schools)) as school (id) left join order_rules on order_rules.school_id = school.id
             """

@@ -32,6 +32,8 @@ struct MealOnPage: Encodable, Sendable, Equatable {
     var done: OrderDone?
     /// A text on the budget's share of the price; nil if the budget pays nothing.
     var shares: String?
+    /// What the family pays; nil where that is the whole price.
+    var share: String?
 
     init(_ meal: PublishedMeal, saysRation: Bool, state: String? = nil, order: OrderButton? = nil, diets: [Diet] = [], _ visit: Visit) {
         summary = meal.dishes.map(\.name).joined(separator: ", ")

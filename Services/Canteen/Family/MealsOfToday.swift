@@ -26,7 +26,7 @@ struct MealsOfToday: Encodable, Sendable {
         let today = MealsOfToday(
             meals: own.map { one in
                 Meal(title: visit.tr(one.meal.kind.title), dishes: one.meal.dishes.map(\.name).joined(separator: ", "))
-            }, address: Routes.address("/canteen/children/{child}/menu", id))
+            }, address: Routes.address("/canteen/children/{child}/menu", id, query: ["day": visit.today]))
         let text = own.isEmpty ? nil : pages.render(today, template: "meals/today", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
     }

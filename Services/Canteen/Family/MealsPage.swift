@@ -5,7 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The menu of any date (CA-01): what each of the reader's children eats, the other rations on request, and whom to ask (CA-10). Whoever
+/// The menu of any date (CA-01), at first of the first one that can be ordered:
+/// what each of the reader's children eats, the other rations on request, and whom to ask (CA-10). Whoever
 /// works at a school reads all that it serves.
 struct MealsPage: Page {
     struct Kid: Encodable, Sendable, Equatable {
@@ -69,12 +70,17 @@ struct MealsPage: Page {
     let deadline: String?
     /// The next day with a menu, offered when today is closed.
     let nextDay: String?
+    /// What is ordered in the week of the day; nil where nothing is served for the reader's children.
+    let orders: WeekOfOrders?
 }
 
 extension MealsPage {
     init(for visit: Visit, children: [UUID]?, school chosen: UUID? = nil, _ database: Database) async throws {
-        let day = visit.query(CanteenInputs.day) ?? visit.today
-        let read = try await database.read(keepingPlans: true) { tx in try Reading(children, chosen, on: day, for: visit, in: tx) }
+        // A program that names no day means today.
+        let asked: Day? = visit.query(CanteenInputs.day) ?? (visit.wantsJSON ? visit.today : nil)
+        let read = try await database.read(keepingPlans: true) { tx in try Reading(children, chosen, on: asked, for: visit, in: tx) }
+        let day: Day = read.day
+        orders = WeekOfOrders(read.ordered, showing: day, visit)
         title = visit.tr("Meals")
         days = Pager.ofMenuDays(visit, day, read.neighbours)
         dayField = .day("day", visit.tr("Another day"), value: day.iso)
@@ -125,9 +131,12 @@ extension MealsPage {
                 id: "table-\(index)", name: read.children.count == 1 ? nil : child.name?.given ?? child.pupilCode,
                 accent: child.accent.rawValue,
                 meals: places.map { place in
+                    let share: Money = place.familyShare(among: places, read.coverage[child.id])
                     var meal = MealOnPage(
                         place.served.meal, saysRation: false,
-                        state: place.state(read.day, read.rules[child.schoolID], hidesAbsence: read.hidesAbsence.contains(child.id), visit),
+                        state: place.state(
+                            read.day, read.rules[child.schoolID], share: share,
+                            hidesAbsence: read.hidesAbsence.contains(child.id), visit),
                         order: read.mayOrder.contains(child.id)
                             ? OrderButton(place, read.day, read.rules[child.schoolID], read.zones[child.schoolID] ?? visit.zone, visit)
                             : nil,
@@ -135,6 +144,7 @@ extension MealsPage {
                         diets: read.mayOrder.contains(child.id) ? place.diets : [], visit)
                     meal.row = OrderDone.row(of: child.id, place.meal)
                     meal.shares = place.shares(visit)
+                    meal.share = share == place.served.meal.price ? nil : visit.format.money(share)
                     meal.done = OrderDone(place, read.day, meal.order, visit)
                     return meal
                 }, isNone: places.isEmpty && !isDayOff, isWithoutMenu: !read.schoolsWithMenu.contains(child.schoolID),
@@ -159,12 +169,16 @@ extension MealsPage {
         let neighbours: (before: Day?, after: Day?)
         let contacts: [SchoolContact]
         let weeks: [UUID: WeekOfFood]
+        let ordered: [WeekOfOrders.Ordered]
+        /// Of the children for whose meals the budget is still to pay.
+        let coverage: [UUID: Coverage]
         /// By school, for the week of the day.
         let calendars: [UUID: MealCalendar]
 
         var isDayOff: Bool { !calendars.isEmpty && calendars.values.allSatisfy { $0.isDayOff(day) } }
 
-        init(_ asked: [UUID]?, _ chosen: UUID?, on day: Day, for visit: Visit, in tx: borrowing Transaction) throws {
+        /// - Parameter askedDay: nil for the first day that the reader can order, or else today.
+        init(_ asked: [UUID]?, _ chosen: UUID?, on askedDay: Day?, for visit: Visit, in tx: borrowing Transaction) throws {
             let viewer = visit.viewer
             // One look at the rights says what is to see, to ban and to order.
             let asks: [Permission] = [.seeMenu, .seeBans, .orderMeals, .seeMeals, .seeAbsenceNotes]
@@ -184,7 +198,8 @@ extension MealsPage {
             for child in asked ?? [] where !open.contains(child) {
                 if try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed { open.insert(child) }
             }
-            children = visit.chosenFirst(present.filter { open.contains($0.id) }, by: \.id)
+            let children: [ChildRecord] = visit.chosenFirst(present.filter { open.contains($0.id) }, by: \.id)
+            self.children = children
             hidesAbsence = Set(allowed[3].map(\.id)).subtracting(allowed[4].map(\.id))
             mayBan = records.isEmpty ? [] : Set(allowed[1].map(\.id))
             mayOrder = viewer.isPupil ? [viewer.personID] : Set(allowed[2].map(\.id))
@@ -193,13 +208,19 @@ extension MealsPage {
             for school in present.map(\.schoolID) where !schools.contains(school) { schools.append(school) }
             let first = try chosen ?? schools.first ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID
             if schools.isEmpty, let first { schools = [first] }
+            let kitchens = try KitchenWeek.of(schools, around: askedDay ?? visit.today, in: tx)
+            let zones: [UUID: SchoolZone] = try Dictionary(uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
+            let openDays: [Day] = children.filter { [mayOrder] in mayOrder.contains($0.id) }.compactMap { child in
+                kitchens[child.schoolID]?.firstOpenDay(for: child.classID, at: visit.now, in: zones[child.schoolID] ?? visit.zone)
+            }
+            let day: Day = askedDay ?? openDays.min() ?? visit.today
             let served = try MenuOfDay.served(schools: schools, from: day, until: day, in: tx).compactMapValues { $0[day] }
-            let kitchens = try KitchenWeek.of(schools, around: day, in: tx)
             let calendars = kitchens.mapValues(\.calendar)
             let eaters = try Eater.of(children, on: day, in: tx)
+            let week: Week = try Week(of: children, eaters, calendars, around: day, in: tx)
             var places: [Place] = []
             if !children.isEmpty, !served.isEmpty {
-                let recorded = try MealRecords(of: children.map(\.id), at: schools, on: day, in: tx)
+                let recorded = try MealRecords(of: children.map(\.id), at: schools, on: day, orders: week.orders[day], in: tx)
                 for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
                     places +=
                         Places(
@@ -208,35 +229,59 @@ extension MealsPage {
                         ).all
                 }
             }
+            coverage = try Self.coverage(of: places, on: day, in: tx)
             contacts = try Directory.schools(schools, in: tx).flatMap(\.contacts).filter(\.isAboutMeals)
             (self.day, self.calendars, self.places, rules) = (day, calendars, places, kitchens.mapValues(\.rules))
-            zones = try Dictionary(uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
+            self.zones = zones
             // The menu of a day off is not offered; it is shown only beside what was charged from it.
             self.served = schools.filter { school in calendars[school]?.isDayOff(day) != true || places.contains { $0.child.schoolID == school } }
                 .flatMap { served[$0] ?? [] }
-            weeks = try Self.weeks(of: children, eaters, calendars, around: day, in: tx)
+            weeks = week.food
+            ordered = week.ordered
             schoolsWithMenu = Set(served.filter { !$0.value.isEmpty }.keys)
             // The nearest days on which any of the children's schools has a menu.
-            let around = kitchens.values.map(\.neighbours)
+            let around = kitchens.values.map { $0.neighbours(of: day) }
             neighbours = (before: around.compactMap(\.before).max(), after: around.compactMap(\.after).min())
         }
 
-        /// What each child's own meals give him from Monday to Friday, and on Saturday where one eats then.
-        private static func weeks(
+        private static func coverage(of places: [Place], on day: Day, in tx: borrowing Transaction) throws -> [UUID: Coverage] {
+            var coverage: [UUID: Coverage] = [:]
+            for (school, own) in Dictionary(grouping: places.filter(\.awaitsBudget), by: \.child.schoolID) {
+                coverage.merge(try Coverage.of(own.map(\.child.id), at: school, on: day, in: tx)) { $1 }
+            }
+            return coverage
+        }
+    }
+
+    /// The children's own meals from Monday to Friday, and on Saturday where one eats then.
+    private struct Week {
+        var food: [UUID: WeekOfFood] = [:]
+        var ordered: [WeekOfOrders.Ordered] = []
+        var orders: [Day: MealOrders] = [:]
+
+        init(
             of children: [ChildRecord], _ eaters: [UUID: Eater], _ calendars: [UUID: MealCalendar], around day: Day,
             in tx: borrowing Transaction
-        ) throws -> [UUID: WeekOfFood] {
-            guard !children.isEmpty else { return [:] }
+        ) throws {
+            guard !children.isEmpty else { return }
             let schools = Set(children.map(\.schoolID)).sorted()
-            let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 5, in: tx)
-            var weeks: [UUID: WeekOfFood] = [:]
+            let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 6, in: tx)
+            let read = try MealOrders.ofDays((0...6).map { day.monday + $0 }, of: children.map(\.id), at: schools, in: tx)
+            orders = read.orders
             for child in children {
                 let eater = eaters[child.id] ?? Eater()
                 let eaten = served[child.schoolID, default: [:]].filter { calendars[child.schoolID]?.isDayOff($0.key, for: child.classID) != true }
                 let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
-                weeks[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
+                food[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
+                var meals: [Day: [MealKind]] = [:]
+                for (day, menu) in eaten {
+                    let own: [MealKind] = eater.meals(of: menu).map(\.meal.kind)
+                    guard !own.isEmpty else { continue }
+                    let isAway: Bool = read.away[child.id]?.contains(day) == true
+                    meals[day] = own.filter { !isAway && read.orders[day]?[child.id, $0, at: child.schoolID].isWanted == true }
+                }
+                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals))
             }
-            return weeks
         }
     }
 }

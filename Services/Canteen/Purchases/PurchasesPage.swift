@@ -107,7 +107,7 @@ extension PurchasesPage {
             after: next <= today ? "\(visit.path)?month=\(next.iso.prefix(7))" : nil, visit.tr("The month after"))
         let latest = byDay.prefix(byDay.count > 10 ? 1 : 2).map(\.key)
         days = byDay.map { day, sales in
-            let paid = sales.filter { $0.state == .completed }.reduce(Money.zero) { $0 + $1.amount - $1.fromBudget }
+            let paid = sales.filter { $0.state == .completed }.map(\.familyShare).total
             return DayGroup(
                 day: visit.format.longDate(day), sum: visit.format.money(paid),
                 purchases: sales.map { sale in
@@ -121,7 +121,7 @@ extension PurchasesPage {
         }
         isEmpty = sales.isEmpty
         bans = read.seesBans ? Routes.address("/canteen/children/{child}/bans", child) : nil
-        total = visit.format.money(sales.filter { $0.state == .completed }.reduce(Money.zero) { $0 + $1.amount - $1.fromBudget })
+        total = visit.format.money(sales.filter { $0.state == .completed }.map(\.familyShare).total)
         let fromBudget = sales.filter { $0.state == .completed }.map(\.fromBudget).total
         budgetTotal = fromBudget > .zero ? visit.tr("and %@ from the budget", visit.format.money(fromBudget)) : nil
     }
@@ -145,14 +145,19 @@ extension PurchasesPage.Purchase {
                     price: visit.format.money(item.price * item.quantity),
                     parts: item.parts.map { $0.quantity == 1 ? $0.name : "\($0.name) × \($0.quantity)" }, isBundle: !item.parts.isEmpty)
             },
-            amount: sale.state == .completed ? visit.format.money(sale.fromBudget - sale.amount) : visit.format.money(sale.amount),
+            amount: sale.state == .completed ? visit.format.money(-sale.familyShare) : visit.format.money(sale.amount),
             shares: sale.state == .completed && sale.fromBudget > .zero
                 ? visit.tr(
                     "Price %@: the budget pays %@, the family %@", visit.format.money(sale.amount), visit.format.money(sale.fromBudget),
-                    visit.format.money(sale.amount - sale.fromBudget - sale.fromSubsidies)) : nil,
+                    visit.format.money(sale.familyShare)) : nil,
             refusal: sale.state == .refused ? TillAPI.words(for: sale, visit) : nil,
             undone: sale.state == .undone ? TillAPI.words(for: sale, visit) : nil, isPaid: sale.state == .completed,
             // What was refused cost nothing, and says why.
             address: sale.state == .refused ? nil : address, complaint: complaint?.tag(visit))
     }
+}
+
+extension Sale {
+    /// What the family paid of it.
+    fileprivate var familyShare: Money { amount - fromBudget - fromSubsidies }
 }

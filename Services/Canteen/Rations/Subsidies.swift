@@ -19,6 +19,16 @@ enum KnownSubsidy {
             """)
     }
 
+    /// Whether a child has a subsidy on a day.
+    static func holds(for child: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
+        try transaction.first(
+            """
+            select exists (
+                select from known_subsidy
+                where person_id = \(child) and not ended and \(day) between valid_from and valid_until)
+            """, as: Bool.self) ?? false
+    }
+
     /// The query of the ration that a subsidy gives on a day, for a statement with the column `child.id`.
     static func ration(on day: Day) -> SQL {
         """

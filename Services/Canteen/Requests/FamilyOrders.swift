@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -108,6 +109,7 @@ struct FamilyOrderForm {
     static let inputs = Fields()
     static let undoInputs = inputs.day.and(inputs.meal).and(Before())
     let database: Database
+    let outbox: Outbox
 
     private static func word(_ name: String) -> Input<Bool> { Input.choice(name, among: [("yes", true, nil), ("no", false, nil)]) }
 
@@ -116,7 +118,7 @@ struct FamilyOrderForm {
         let inputs = Self.inputs
         guard let (day, meal, isWanted) = try? reader.read(inputs.day, inputs.meal, inputs.isWanted) else { throw Problem.badRequest }
         let isStanding = reader[inputs.isStanding] ?? false
-        let before = try await changing(visit) { child, tx in
+        let before = try await changing(meal, on: day, visit) { child, tx in
             let before = try FamilyWords.of(child, meal, on: day, in: tx)
             try OrderMeals(
                 school: child.schoolID, day: day, isStanding: isStanding, side: .family,
@@ -136,20 +138,27 @@ struct FamilyOrderForm {
         guard let (day, meal, ofDay, fromDay) = try? reader.read(inputs.day, inputs.meal, was.ofDay, was.fromDay) else {
             throw Problem.badRequest
         }
-        try await changing(visit) { child, tx in
+        try await changing(meal, on: day, visit) { child, tx in
             try FamilyWords(ofDay: ofDay, fromDay: fromDay).restore(child, meal, on: day, by: visit.viewer.personID, in: tx, at: visit.now)
         }
         return try back(to: meal, on: day, .undone, was: FamilyWords(), visit)
     }
 
+    /// Makes a change, and publishes for the parents what comes of it if the pupil himself has made it.
     private func changing<Result: Sendable>(
-        _ visit: Visit, _ change: @escaping @Sendable (ChildRecord, borrowing Transaction) throws -> Result
+        _ meal: MealKind, on day: Day, _ visit: Visit,
+        _ change: @escaping @Sendable (ChildRecord, borrowing Transaction) throws -> Result
     ) async throws -> Result {
         let child = try visit.uuid("child")
         let result = try await database.transaction { tx in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             do {
-                return try change(record, tx)
+                guard visit.viewer.personID == child else { return try change(record, tx) }
+                let before: MealWanted = try MealWanted(meal, by: record, on: day, in: tx)
+                let result: Result = try change(record, tx)
+                let after: MealWanted = try MealWanted(meal, by: record, on: day, in: tx)
+                try outbox.publish(after.changes(since: before, at: visit.now), in: tx)
+                return result
             } catch OrderMeals.Refused.closed {
                 throw Problem(.conflict, "It is too late to change this day: the kitchen cooks already.")
             }

@@ -19,13 +19,18 @@ struct MealRecords: Sendable {
     let servings: [UUID: [Serving]]
     private let charged: [UUID: [Charged]]
 
-    init(of children: [UUID], at schools: [UUID], on day: Day, in transaction: borrowing Transaction) throws {
-        orders = try MealOrders(of: children, at: schools, on: day, in: transaction)
+    /// - Parameter known: the day's orders, where they are read already.
+    init(
+        of children: [UUID], at schools: [UUID], on day: Day, orders known: MealOrders? = nil,
+        in transaction: borrowing Transaction
+    ) throws {
+        orders = try known ?? MealOrders(of: children, at: schools, on: day, in: transaction)
         absences = try Absence.of(children, on: day, in: transaction)
         diets = try Diet.of(children, on: day, in: transaction)
         let bills = try transaction.records(
             """
             select s.person_id, s.school_id, s.meal, s.id, s.class_id, s.state, s.reason, s.amount_kopecks, s.budget_kopecks,
+                s.subsidy_kopecks,
                 s.undone_because is not null as is_taken_back, \(Serving.isRefunded) as is_refunded,
                 (select paid.charged_on from attempt paid where paid.sale_id = s.id and paid.state = 'accepted') as charged_on
             from \(Serving.sales(of: children, on: day))
@@ -37,7 +42,7 @@ struct MealRecords: Sendable {
                 sale: row["id"], classID: row["class_id"], state: Sale.State(rawValue: row["state"]) ?? .pending,
                 reason: row["reason", as: String?.self].flatMap(DeclineReason.init), amount: row["amount_kopecks"],
                 isTakenBack: row["is_taken_back"], isRefunded: row["is_refunded"], chargedOn: row["charged_on"],
-                fromBudget: row["budget_kopecks"])
+                fromBudget: row["budget_kopecks"], fromSubsidies: row["subsidy_kopecks"])
             return try Charged(child: row["person_id"], school: row["school_id"], meal: row["meal"], bill: bill)
         }
         charged = Dictionary(grouping: bills, by: \.child)

@@ -22,11 +22,13 @@ extension Place {
         guard bill.fromBudget > .zero else { return nil }
         return visit.tr(
             "Price %@: the budget pays %@, the family %@", visit.format.money(bill.amount), visit.format.money(bill.fromBudget),
-            visit.format.money(bill.amount - bill.fromBudget))
+            visit.format.money(bill.amount - bill.fromBudget - bill.fromSubsidies))
     }
 
     /// Returns the meal's status for the family: ordered, charged, or affected by an absence note (BY-06).
-    func state(_ day: Day, _ rules: OrderRules?, hidesAbsence: Bool = false, _ visit: Visit) -> String? {
+    ///
+    /// - Parameter share: what the meal costs the family.
+    func state(_ day: Day, _ rules: OrderRules?, share: Money, hidesAbsence: Bool = false, _ visit: Visit) -> String? {
         if isReturned {
             if atTill != nil { return visit.tr("Bought at the till.") }
             if visit.viewer.isPupil { return nil }
@@ -51,7 +53,8 @@ extension Place {
         case true? where absence?.isTakenBack == true:
             return visit.tr("Not ordered: the note of absence was taken back after ordering had closed.")
         case true?:
-            return visit.tr("Cancelled by the absence note: %@ is not charged.", visit.format.money(served.meal.price))
+            guard share > .zero else { return visit.tr("Cancelled by the absence note.") }
+            return visit.tr("Cancelled by the absence note: %@ is not charged.", visit.format.money(share))
         case false?:
             let late = visit.tr("The child does not come, but you told so when the kitchen cooked already.")
             let isPaid = rules?.isUneatenPaid == true && !isCovered

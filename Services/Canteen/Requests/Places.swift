@@ -21,6 +21,7 @@ struct Place: Sendable {
         /// The day on which Ledger posted the charge.
         let chargedOn: Day?
         var fromBudget = Money.zero
+        var fromSubsidies: Money = .zero
 
         var isPaid: Bool { state == .completed && !isTakenBack && !isRefunded }
     }

@@ -17,7 +17,7 @@ struct RequestRoutes {
         let eaten = EatenForm(database: database, outbox: outbox)
         let rules = OrderRulesForm(database: database, outbox: outbox)
         let ofClass = RouteSubject.schoolClass(parameter: "class")
-        let family = FamilyOrderForm(database: database)
+        let family = FamilyOrderForm(database: database, outbox: outbox)
         book.post("/canteen/children/{child}/orders", .orderMeals, about: .child(parameter: "child"), inputs: FamilyOrderForm.inputs) {
             try await family.order($0)
         }

@@ -100,8 +100,12 @@ enum WhenChildIsAway {
                 where a.person_id = \(note.personID) and a.note_id = \(id) order by a.day
                 """, as: Day.self, Bool.self)
             for (day, isInTime) in days {
-                let meals = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all.filter(\.order.isWanted).map {
-                    CancelledMeal(day: day, meal: $0.meal.rawValue, price: $0.served.meal.price)
+                let places: [Place] = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all
+                let coverage: Coverage? = try Coverage.of(child.id, at: note.schoolID, on: day, in: transaction)
+                let isSubsidised: Bool = try KnownSubsidy.holds(for: child.id, on: day, in: transaction)
+                let meals: [CancelledMeal] = places.filter(\.order.isWanted).map { place in
+                    let share: Money = isSubsidised ? .zero : place.familyShare(among: places, coverage)
+                    return CancelledMeal(day: day, meal: place.meal.rawValue, price: share)
                 }
                 if isInTime { saved += meals } else { late += meals }
             }

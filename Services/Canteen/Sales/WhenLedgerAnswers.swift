@@ -56,7 +56,8 @@ enum WhenLedgerAnswers {
                     SaleCompleted(
                         saleID: sale.id, personID: sale.personID, schoolID: sale.schoolID, amount: sale.amount,
                         kind: sale.kind, meal: sale.meal, items: sale.items, tillID: sale.tillID, tillName: sale.tillName,
-                        soldAt: sale.soldAt, day: sale.day, chargeID: $0.chargeID, fromBudget: $0.budget?.amount)
+                        soldAt: sale.soldAt, day: sale.day, chargeID: $0.chargeID, fromBudget: $0.budget?.amount,
+                        fromSubsidies: $0.subsidised)
                 }
             }, in: transaction)
     }
@@ -112,7 +113,8 @@ enum WhenLedgerAnswers {
                 SaleUndone(
                     saleID: $0.id, personID: $0.personID, schoolID: $0.schoolID, amount: $0.amount, items: $0.items,
                     reason: $0.undoneBecause ?? "", tillName: $0.tillName, at: at, day: $0.day,
-                    fromBudget: $0.fromBudget > .zero ? $0.fromBudget : nil)
+                    fromBudget: $0.fromBudget > .zero ? $0.fromBudget : nil,
+                    fromSubsidies: $0.fromSubsidies > .zero ? $0.fromSubsidies : nil)
             }, in: transaction)
         return !undone.isEmpty
     }
@@ -134,11 +136,12 @@ enum WhenLedgerAnswers {
             returning \(Sale.list)
             """, in: transaction)
         CanteenNews.salesEnded.note(refused.map(\.id))
+        let fromBudget: Money? = try refused.isEmpty ? nil : Coverage.budgetPart(ofRefused: sale, in: transaction)
         try outbox.publish(
             refused.map {
                 SaleRefused(
                     saleID: $0.id, personID: $0.personID, schoolID: $0.schoolID, amount: $0.amount, reason: reason,
-                    items: $0.items, tillName: $0.tillName, at: at, day: $0.day, kind: $0.kind)
+                    items: $0.items, tillName: $0.tillName, at: at, day: $0.day, kind: $0.kind, fromBudget: fromBudget)
             }, in: transaction)
     }
 

@@ -30,9 +30,16 @@ enum AlertKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// Creates the alert kind for a notice. An unpaid meal counts as `money`, which is e-mailed by default.
+    /// Creates the alert kind for a notice. An unpaid meal counts as `money`, which is e-mailed by default, and so does
+    /// a meal that the pupil has changed for good.
     init?(_ notice: Notice) {
-        if notice.isUnpaidMeal { self = .money } else { self.init(notice.kind) }
+        if case .mealChangedByPupil(_, _, let isStanding, _) = notice.facts {
+            self = isStanding ? .money : .meals
+        } else if notice.isUnpaidMeal {
+            self = .money
+        } else {
+            self.init(notice.kind)
+        }
     }
 
     /// An alert older than this is dropped (BY-13); the evening letter still tells of it.

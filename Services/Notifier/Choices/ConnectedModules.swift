@@ -28,7 +28,7 @@ struct ConnectedModules: Sendable, Equatable {
     private static func module(of notice: Notice) -> Module? {
         switch notice.facts {
         case .entered, .left: .entrance
-        case .purchase, .refusal, .complaintAnswer, .mealsCancelled, .documentEnds: .canteen
+        case .purchase, .refusal, .complaintAnswer, .mealsCancelled, .documentEnds, .mealChangedByPupil: .canteen
         case .lowBalance, .topUp, .refund, .service, .movement: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil

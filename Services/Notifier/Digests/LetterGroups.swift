@@ -25,7 +25,7 @@ struct LetterGroups {
 
     private static func needsParents(_ notice: Notice) -> Bool {
         switch notice.facts {
-        case .remark, .refusal, .lowBalance, .loanReminder, .discrepancy, .documentEnds: true
+        case .remark, .refusal, .lowBalance, .loanReminder, .discrepancy, .documentEnds, .mealChangedByPupil: true
         case .attendance(let attendance): attendance.state == .absent
         case .service(.refused, _), .enrolment(.prolonged, _, _), .prolongationReminder: true
         case .certificate(.splitWaits), .certificate(.requestDeclined), .certificate(.reserveRefused): true

@@ -94,7 +94,7 @@ extension KidBrief {
                 address: Routes.address("/ledger/children/{child}/statement", id))
         }
         showsGlance = !marks.isEmpty || purse != nil
-        flags = [Self.remark(day, words), Self.change(day, words)].compactMap(\.self)
+        flags = [Self.remark(day, words), Self.change(day, words)].compactMap(\.self) + Self.changedMeals(day, words)
         comingNote = (day.isToday ? day.comingAbsence : nil).map { first in
             KidView.Note(
                 path: Routes.address("/journal/children/{child}/absence", id, fragment: "notes"),
@@ -134,6 +134,19 @@ extension KidBrief {
         return Flag(
             title: words.tr("Remark %@:", words.when(newest.day, seenFrom: day.zone.day(of: day.now))), text: text,
             more: remarks.count > 1 ? all : nil)
+    }
+
+    /// Returns one flag for the meals that the pupil himself has changed on the day, those for good first.
+    private static func changedMeals(_ day: ChildDay, _ words: Words) -> [Flag] {
+        let changes: [Notice] = [true, false].flatMap { isForGood in
+            day.notices.filter {
+                if case .mealChangedByPupil(_, _, isForGood, _) = $0.facts { true } else { false }
+            }
+        }
+        let lines: [String] = changes.prefix(3).map { words.line($0, isWoman: day.isWoman, showsMoney: false) }
+        let meals: KidView.Link = KidView.Link(
+            title: words.tr("To the meals"), path: Routes.address("/canteen/children/{child}/menu", day.child.id))
+        return lines.isEmpty ? [] : [Flag(title: nil, text: lines.joined(separator: ". ") + ".", more: meals)]
     }
 
     /// Returns the flag for a mismatch of turnstile and register, or else for the last change of a lesson.

@@ -27,6 +27,8 @@ extension Notice {
         case complaintAnswer(saleID: UUID, items: [SoldItem], text: String)
         /// The meals that a note of absence cancelled, and those for which it came too late (BY-06).
         case mealsCancelled(inTime: [CancelledMeal], tooLate: [CancelledMeal])
+        /// The pupil himself has ordered or cancelled a meal, for a day or for every day from it on.
+        case mealChangedByPupil(meal: String, day: Day, isStanding: Bool, isWanted: Bool)
 
         case topUp(amount: Money, method: TopUpMethod)
         /// A mistaken charge was paid back (AC-12). `goods` is empty for a reader who may not see purchases.
@@ -70,7 +72,7 @@ extension Notice {
             case .topUp, .refund: .topUp
             case .movement: .movement
             case .lowBalance: .lowBalance
-            case .service, .documentEnds: .service
+            case .service, .documentEnds, .mealChangedByPupil: .service
             case .transfer: .transfer
             case .loanReminder: .loan
             case .course: .course
@@ -125,7 +127,7 @@ extension Notice {
     struct Bill: Sendable, Equatable {
         let tillName: String
         let items: [SoldItem]
-        /// The amount charged to the family, without what the budget paid.
+        /// The amount charged to the family, without what the budget and subsidies paid.
         let amount: Money
         var fromBudget: Money?
     }

@@ -57,6 +57,8 @@ struct StoredFacts: Codable, Sendable {
     private var refusal: FundingRefusal?
     private var budget: Money?
     private var category: String?
+    private var isStanding: Bool?
+    private var isWanted: Bool?
 
     // MARK: - Writing
 
@@ -88,6 +90,8 @@ struct StoredFacts: Codable, Sendable {
             (purchaseKind, self.reason, text) = (kind, reason, bannedGoods)
         case .complaintAnswer(let saleID, let items, let text): (sale, self.items, self.text) = (saleID, items, text)
         case .mealsCancelled(let inTime, let tooLate): (saved, late) = (inTime, tooLate)
+        case .mealChangedByPupil(let meal, let day, let isStanding, let isWanted):
+            (self.meal, until, self.isStanding, self.isWanted) = (meal, day, isStanding, isWanted)
         case .topUp(let amount, let method): (self.amount, self.method) = (amount, method)
         case .refund(let amount, let goods): (self.amount, text) = (amount, goods)
         case .movement(let kind, let amount): (movement, self.amount) = (kind, amount)
@@ -189,6 +193,9 @@ struct StoredFacts: Codable, Sendable {
         case .movement: try .movement(required(movement), amount: required(amount))
         case .lowBalance: try .lowBalance(available: required(amount), threshold: required(below))
         case .service where category != nil: try .documentEnds(category: required(category), lastDay: required(until))
+        case .service where isWanted != nil:
+            try .mealChangedByPupil(
+                meal: required(meal), day: required(until), isStanding: required(isStanding), isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)
         case .loan: try .loanReminder(state(), title: required(text), dueOn: required(until))

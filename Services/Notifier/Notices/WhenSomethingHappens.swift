@@ -87,7 +87,9 @@ enum WhenSomethingHappens {
         Notice(
             id: purchase(of: sale.saleID), childID: sale.personID, schoolID: sale.schoolID, day: sale.day,
             at: sale.soldAt, audience: .family, topic: .meals,
-            facts: .purchase(bill(sale.tillName, sale.items, sale.amount, fromBudget: sale.fromBudget), kind: sale.kind, meal: sale.meal),
+            facts: .purchase(
+                bill(sale.tillName, sale.items, sale.amount, fromBudget: sale.fromBudget, subsidies: sale.fromSubsidies),
+                kind: sale.kind, meal: sale.meal),
             version: version)
     }
 
@@ -96,15 +98,21 @@ enum WhenSomethingHappens {
         Notice(
             id: purchase(of: undone.saleID), childID: undone.personID, schoolID: undone.schoolID, day: undone.day, at: undone.at,
             audience: .family, topic: .meals,
-            facts: .purchase(bill(undone.tillName, undone.items, undone.amount, fromBudget: undone.fromBudget), kind: .personal, meal: nil),
+            facts: .purchase(
+                bill(undone.tillName, undone.items, undone.amount, fromBudget: undone.fromBudget, subsidies: undone.fromSubsidies),
+                kind: .personal, meal: nil),
             // Facts have no version; this one comes after the sale.
             version: version + 1, isEnded: true)
     }
 
     /// A family reads what a purchase cost it.
-    private static func bill(_ till: String, _ items: [SoldItem], _ price: Money, fromBudget: Money?) -> Notice.Bill {
+    private static func bill(
+        _ till: String, _ items: [SoldItem], _ price: Money, fromBudget: Money?, subsidies: Money? = nil
+    ) -> Notice.Bill {
         let paid = fromBudget.flatMap { $0 > .zero && $0 <= price ? $0 : nil }
-        return Notice.Bill(tillName: till, items: items, amount: price - (paid ?? .zero), fromBudget: paid)
+        let rest: Money = price - (paid ?? .zero)
+        let subsidised: Money = subsidies.flatMap { $0 > .zero && $0 <= rest ? $0 : nil } ?? .zero
+        return Notice.Bill(tillName: till, items: items, amount: rest - subsidised, fromBudget: paid)
     }
 
     /// One notice for each last day of a document, however often it is published.
@@ -135,7 +143,7 @@ enum WhenSomethingHappens {
             id: Self.refusal(of: refusal.saleID), childID: refusal.personID, schoolID: refusal.schoolID,
             day: refusal.day, at: refusal.at, audience: .guardians, topic: .meals,
             facts: .refusal(
-                Notice.Bill(tillName: refusal.tillName, items: refusal.items, amount: refusal.amount), kind: refusal.kind,
+                bill(refusal.tillName, refusal.items, refusal.amount, fromBudget: refusal.fromBudget), kind: refusal.kind,
                 reason: refusal.reason, bannedGoods: refusal.banned?.map(\.name).joined(separator: ", ")),
             version: version)
     }

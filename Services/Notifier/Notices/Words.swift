@@ -56,6 +56,11 @@ struct Words: Sendable {
             return refused + "; " + reason(why, bannedGoods: bannedGoods)
         case .complaintAnswer(_, let items, let text): return tr("The canteen answers about «%@»: %@", names(items), text)
         case .mealsCancelled(let inTime, let tooLate): return cancelled(saved: inTime, late: tooLate)
+        case .mealChangedByPupil(let name, let day, let isStanding, let isWanted):
+            let days: String = tr(isStanding ? "every day from %@ on" : "on %@ only", format.date(day))
+            return isWanted
+                ? tr(isWoman ? "Ordered %@ herself: %@" : "Ordered %@ himself: %@", meal(name), days)
+                : tr(isWoman ? "Cancelled %@ herself: %@" : "Cancelled %@ himself: %@", meal(name), days)
         case .topUp(_, let way): return method(way)
         case .refund(_, let goods): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
         case .movement(let kind, let amount): return movement(kind, amount)
@@ -165,8 +170,13 @@ struct Words: Sendable {
                 "\(format.date(day)): " + meals.map { meal($0.meal) }.joined(separator: ", ")
             }.joined(separator: "; ")
         }
+        let sum: Money = saved.map(\.price).total
+        let inTime: String =
+            sum > .zero
+            ? tr("Meals cancelled, %@ stay on the account (%@)", format.money(sum), list(saved))
+            : tr("Meals cancelled (%@)", list(saved))
         return [
-            saved.isEmpty ? nil : tr("Meals cancelled, %@ stay on the account (%@)", format.money(saved.map(\.price).total), list(saved)),
+            saved.isEmpty ? nil : inTime,
             late.isEmpty ? nil : tr("The kitchen cooked already (%@), but you pay only for what the child eats", list(late)),
         ].compactMap(\.self).joined(separator: ". ")
     }

@@ -98,6 +98,9 @@ struct StoredNoticeSample: Sendable {
         Self("topUp", #"{"text": "Булочка", "amount": 3200}"#, .refund(amount: sum, goods: "Булочка")),
         Self("movement", #"{"amount": -3200, "movement": "familyTransfer"}"#, .movement(.familyTransfer, amount: -sum)),
         Self("lowBalance", #"{"below": 50000, "amount": 3200}"#, .lowBalance(available: sum, threshold: Money(roubles: 500))),
+        Self(
+            "service", #"{"meal": "lunch", "until": "2026-12-26", "isStanding": true, "isWanted": false}"#,
+            .mealChangedByPupil(meal: "lunch", day: day, isStanding: true, isWanted: false)),
         Self("service", #"{"until": "2026-12-26", "category": "ОВЗ"}"#, .documentEnds(category: "ОВЗ", lastDay: day)),
         Self("service", #"{"text": "Хор", "service": "subscribed"}"#, .service(.subscribed, title: "Хор")),
         Self("service", #"{"text": "Хор", "until": "2026-12-26", "service": "ended"}"#, .service(.ended(lastDay: day), title: "Хор")),

@@ -1,0 +1,45 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// Whether a child's meal is ordered, by his family or his class; read before and after the pupil changes it himself.
+struct MealWanted: Sendable {
+    private let child: ChildRecord
+    private let meal: MealKind
+    private let day: Day
+    private let onDay: Bool
+    /// By the standing orders alone.
+    private let fromDayOn: Bool
+
+    init(_ meal: MealKind, by child: ChildRecord, on day: Day, in tx: borrowing Transaction) throws {
+        self.child = child
+        self.meal = meal
+        self.day = day
+        let orders: MealOrders = try MealOrders(of: [child.id], at: [child.schoolID], on: day, in: tx)
+        onDay = orders[child.id, meal, at: child.schoolID].isWanted
+        fromDayOn =
+            try tx.first(
+                """
+                select is_wanted from meal_wish
+                where person_id = \(child.id) and school_id = \(child.schoolID) and meal = \(meal.rawValue)
+                    and is_standing and from_on <= \(day)
+                order by side = \(OrderSide.family.rawValue) desc, from_on desc limit 1
+                """, as: Bool.self) ?? false
+    }
+
+    /// Returns what the parents are to be told; nothing where the meal is as it was.
+    func changes(since before: MealWanted, at now: Date) -> [PupilChangedMeal] {
+        func change(isStanding: Bool, isWanted: Bool) -> PupilChangedMeal {
+            PupilChangedMeal(
+                personID: child.id, schoolID: child.schoolID, meal: meal.rawValue, day: day, isStanding: isStanding,
+                isWanted: isWanted, at: now)
+        }
+        let standing: [PupilChangedMeal] =
+            fromDayOn == before.fromDayOn ? [] : [change(isStanding: true, isWanted: fromDayOn)]
+        // A change for good speaks of its first day too.
+        let isTold: Bool = onDay == before.onDay || !standing.isEmpty && onDay == fromDayOn
+        return standing + (isTold ? [] : [change(isStanding: false, isWanted: onDay)])
+    }
+}
