@@ -79,6 +79,7 @@ import Web
         .of(TillChanged.self) { tx, after, limit in try Till.told(after: after, limit: limit, in: tx) },
         .of(MealCategoryChanged.self) { try MealCategory.told(after: $1, limit: $2, in: $0) },
         .of(MealEntitlementChanged.self) { try MealEntitlement.told(after: $1, limit: $2, in: $0) },
+        .of(CompensationChanged.self) { try CompensationDue.told(after: $1, limit: $2, in: $0) },
         .of(BansChanged.self) { tx, after, limit in try ChangeBans.published(after: after, limit: limit, in: tx) },
     ]
 

@@ -49,6 +49,9 @@ enum WhatIsKept {
         KeptTable(
             "repeated_meal", about: [], merely: ["decided_by"],
             .kept("It says which sale repeated a meal; whoever decided about it is a number.")),
+        KeptTable(
+            "compensation_due", about: ["person_id"], isForGuardians: true,
+            .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("gate_day", about: ["person_id"], .deleted),
         KeptTable("menu_draft", about: [], merely: ["changed_by"], .kept("It is a menu; whoever wrote it is a number.")),
         KeptTable("order_rules", about: [], merely: ["set_by"], .kept("It says until when is ordered; whoever entered it is a number.")),

@@ -53,6 +53,7 @@ struct LedgerRoutes {
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
+        PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         FundingRoutes(database: database).add(to: &book)

@@ -41,6 +41,11 @@ enum WhatIsKept {
         KeptTable("supply_party", about: [], merely: ["changed_by"], .kept("It names organisations; whoever entered it is a number.")),
         // Its details are those of a parent's account at a bank, and no part of the child's file.
         KeptTable("cash_out", about: [], hides: ["details"], where: ofAccount, .kept("An order to pay stays by law as it was given.")),
+        KeptTable("compensation", about: ["person_id"], merely: ["marked_by"], isForGuardians: true, .kept(books)),
+        KeptTable(
+            "payout_order", about: ["person_id"], merely: ["made_by"],
+            hides: ["name", "inn", "account", "bank", "city", "bic", "correspondent"], isForGuardians: true,
+            .kept("An order to pay stays by law as it was given.")),
         KeptTable("funding", about: ["person_id"], .kept(books)),
         KeptTable("funding_month", about: [], where: ofContract, .kept(books)),
         KeptTable("funding_movement", about: [], where: ofContract, .kept(books)),

@@ -5,7 +5,7 @@ import Kernel
 public enum NamedPaper: String, CaseIterable, Sendable {
     case alphabeticalBook, classList, order, certificateRegister
     case classBook, subjectPages, archiveVolume, reportCard, report, leaverMarks, studyCertificate, substitutions
-    case mealSheet, compensation
+    case mealSheet, compensation, payoutOrder
     case refusedRows
 }
 

@@ -22,11 +22,17 @@ public struct MealMonthAccount: Codable, Sendable, Equatable {
     public let paidIn: Money
     /// The balance at the end of the month.
     public let balance: Money
+    /// The balance at the beginning of the month; nil from a Ledger before 0.5.0, like `transferred`.
+    public let opening: Money?
+    /// What came from brothers and sisters, less what went to them or was paid out.
+    public let transferred: Money?
 
-    public init(personID: UUID, paidIn: Money, balance: Money) {
+    public init(personID: UUID, paidIn: Money, balance: Money, opening: Money? = nil, transferred: Money? = nil) {
         self.personID = personID
         self.paidIn = paidIn
         self.balance = balance
+        self.opening = opening
+        self.transferred = transferred
     }
 }
 
@@ -73,7 +79,11 @@ public struct MealMonthChanged: VersionedEvent {
         MealMonthChanged(
             monthID: Example.book, version: 3, schoolID: Example.school, month: Example.day - 19,
             sums: [MealMonthSum(day: Example.day, categoryID: Example.subsidy, amount: Money(kopecks: 7_109))],
-            accounts: [MealMonthAccount(personID: Example.child, paidIn: Money(kopecks: 150_000), balance: Money(kopecks: 45_000))],
+            accounts: [
+                MealMonthAccount(
+                    personID: Example.child, paidIn: Money(kopecks: 150_000), balance: Money(kopecks: 45_000),
+                    opening: Money(kopecks: 20_000), transferred: Money(kopecks: -10_000))
+            ],
             until: Example.moment, closedAt: Example.moment, closedBy: Example.accountant, ended: false)
     }
 }

@@ -27,6 +27,10 @@ struct Menu: Decodable, Sendable {
         let isRare: Bool?
         /// The section whose presence grants this one in a token from an older Identity that does not know it.
         let formerlyWith: String?
+        /// The section of which this one is a tab. It stands in the menu only for a reader who lacks that one.
+        let tabOf: String?
+        /// The English title of the section's own tab, where it has others beside it.
+        let tab: String?
     }
 
     /// Sections that belong together: the area stands in the top row, its sections in the second.

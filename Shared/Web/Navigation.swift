@@ -26,6 +26,12 @@ enum Navigation {
 
     /// The entries of a reader, in order.
     static func entries(for visit: Visit) -> [Entry] {
+        let all: [Entry] = entriesWithTabs(for: visit)
+        return all.filter { entry in !all.contains { $0.section == entry.tabOf } }
+    }
+
+    /// The entries of a reader, also those that are tabs of another.
+    fileprivate static func entriesWithTabs(for visit: Visit) -> [Entry] {
         guard visit.isSignedIn else { return [] }
         let viewer = visit.viewer
         var entries: [Entry] = []
@@ -62,7 +68,17 @@ enum Navigation {
 
 extension Visit {
     /// The sections of the reader's menu: what who he is, his grants and his schools' modules leave him.
-    public var menuSections: Set<String> { Set(Navigation.entries(for: self).map(\.section)) }
+    public var menuSections: Set<String> { Set(Navigation.entriesWithTabs(for: self).map(\.section)) }
+
+    /// Returns the tabs of the menu's entry that a section belongs to; nil where the reader has only one of them.
+    public func tabs(around section: String) -> LinkRow? {
+        let all: [Menu.Entry] = Navigation.entriesWithTabs(for: self)
+        let key: String = all.first { $0.section == section }?.tabOf ?? section
+        let tabs: [Menu.Entry] = all.filter { $0.section == key || $0.tabOf == key }
+        guard tabs.count > 1 else { return nil }
+        let links: [LinkRow.Link] = tabs.map { .init(tr($0.tab ?? $0.title), $0.address, isCurrent: $0.section == section) }
+        return LinkRow(tr(tabs[0].title), links)
+    }
 }
 
 /// Where work begins.

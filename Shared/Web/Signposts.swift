@@ -60,7 +60,9 @@ struct Signposts: Sendable {
     /// The width of a phone's second row in letters, with `gap` more for each link and `rest` for «More».
     private static let narrowRow = (letters: 46, gap: 2, rest: 7)
 
-    init(for visit: Visit, entries: [Menu.Entry], section: String) {
+    init(for visit: Visit, entries: [Menu.Entry], section own: String) {
+        let host: String? = Navigation.staff.first { $0.section == own }?.tabOf
+        let section: String = entries.first { $0.section == host }?.section ?? own
         let side = Self.side(for: visit, section: section)
         let isFamily = side == .family
         let plan = isFamily ? Menu.shared.areasOfFamilies : Menu.shared.areasOfStaff

@@ -33,6 +33,9 @@ extension World {
             let today = SchoolZone.moscow.day(of: now)
             let outbox = Outbox(service: "ledger")
             let (organisation, order) = (UUID.v7(), UUID.v7())
+            let compensation: CompensationChanged = CompensationChanged(
+                compensationID: .v7(), version: 1, schoolID: world.school, personID: world.child,
+                month: Month(of: today).previous.first, amount: Money(kopecks: 16_804))
             let contract = FundingRequested(
                 contractID: .v7(), version: 1, personID: world.child, organisationID: organisation, programme: "Шахматы", direction: "sport",
                 wholePrice: Money(kopecks: 10_000), hours: 1, groupFrom: today, groupUntil: today, from: today, until: today,
@@ -59,6 +62,7 @@ extension World {
                     .run(in: tx, outbox, at: now)
                 try PaySupplier(id: order, school: world.school, amount: charge.amount, paidOn: today, number: 1, month: nil, by: colleague)
                     .run(in: tx, at: now)
+                try KnownCompensation.remember(compensation, version: 1, in: tx)
                 try grant.run(in: tx, at: now)
                 try WhenFundingIsAsked(request: contract, version: 1).react(in: tx, outbox, at: now)
                 try OfferService(
@@ -80,7 +84,7 @@ extension World {
                 [
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
                     "subscription": subscription, "payment": payment, "list": list, "receipt": receipt, "organisation": organisation,
-                    "order": order,
+                    "order": order, "payout": compensation.compensationID,
                 ]
             }
         }

@@ -72,7 +72,17 @@ import Testing
         #expect(words(all.top) == "Школа, [Уроки], Классы, Столовая, Деньги, Здание, Люди")
         #expect(words(all.bar) == "Школа, Уроки, [Замены], Классы")
         // Arrivals are told and decided in one section.
-        #expect(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)) == ["school", "arrivals"])
+        #expect(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)) == ["school", "arrivals", "subsidies"])
+    }
+
+    @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
+        let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
+        #expect(words(try menu(both, at: "subsidies").top) == "Касса, [Льготное питание]")
+        #expect(both.tabs(around: "subsidies")?.links.map(\.title) == ["Категории", "Дотации"])
+        #expect(both.tabs(around: "categories")?.links.map(\.isCurrent) == [true, false])
+        let alone: Visit = try opening(Self.worker, sections: ["desk", "subsidies"], starts: ["desk"])
+        #expect(words(try menu(alone, at: "subsidies").top) == "Касса, [Дотации]")
+        #expect(alone.tabs(around: "subsidies") == nil)
     }
 
     @Test("A token of an older Identity opens the sections that were links on its pages") func olderToken() throws {

@@ -27,6 +27,8 @@ struct CategoriesPage: Page {
     let school: String
     /// Links to the user's schools; nil if there is only one.
     let schools: LinkRow?
+    /// The way to Ledger's subsidies, which are one place of the menu with this page.
+    let tabs: LinkRow?
     let categories: [Row]
     /// The address for importing a list of children; nil while no category needs documents, and for the accountant.
     let lists: String?
@@ -71,6 +73,7 @@ extension CategoriesPage {
         }
         let today = read.school.zone.day(of: visit.now)
         title = visit.tr("Free meals")
+        tabs = visit.tabs(around: "categories")
         self.school = read.school.name
         let links = read.schools.map {
             LinkRow.Link($0.name, Routes.address("/canteen/schools/{school}/categories", $0.id), isCurrent: $0.id == read.school.id)

@@ -47,9 +47,16 @@ struct BookedMonth: Sendable {
 
     /// Returns each pupil's deposits in the month and balance at its end; empty until the month is over.
     func accounts(in transaction: borrowing Transaction) throws -> [UUID: MealMonthAccount] {
-        let accounts = try transaction.rows(
-            "select person_id, paid_in_kopecks, balance_kopecks from month_account where school_id = \(school) and month = \(month.first)",
-            as: UUID.self, Money.self, Money.self)
-        return Dictionary(accounts.map { ($0, MealMonthAccount(personID: $0, paidIn: $1, balance: $2)) }, uniquingKeysWith: { $1 })
+        let accounts: [MealMonthAccount] = try transaction.records(
+            """
+            select person_id, paid_in_kopecks, balance_kopecks, opening_kopecks, transferred_kopecks from month_account
+            where school_id = \(school) and month = \(month.first)
+            """
+        ) { row in
+            try MealMonthAccount(
+                personID: row["person_id"], paidIn: row["paid_in_kopecks"], balance: row["balance_kopecks"],
+                opening: row["opening_kopecks"], transferred: row["transferred_kopecks"])
+        }
+        return Dictionary(accounts.map { ($0.personID, $0) }, uniquingKeysWith: { $1 })
     }
 }

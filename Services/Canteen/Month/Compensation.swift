@@ -4,7 +4,7 @@ import Postgres
 
 /// The money for children taught at home: each meal day of the school at its rate, unless it is struck out or the child was fed (SM-9, SM-10).
 ///
-/// It is a list to pay by. Nothing of it reaches Ledger or a meal account.
+/// It is a list to pay by. Nothing of it reaches a meal account.
 struct Compensation: Sendable, Equatable {
     enum State: String, Sendable {
         case paid, fed, struck

@@ -12,6 +12,11 @@ struct CompensationPage: Page {
         let reason: String
     }
 
+    struct Payout: Encodable, Sendable, Equatable {
+        let id: UUID
+        let address: String
+    }
+
     struct Child: Encodable, Sendable, Equatable {
         let id: UUID
         let who: String
@@ -27,6 +32,8 @@ struct CompensationPage: Page {
         let toBePaidText: String
         let struck: [Struck]
         let notes: [String]
+        /// The child's sum at Ledger; nil until the month is closed, and for all but the accountant.
+        var payout: Payout?
     }
 
     static let template = "month/compensation"
@@ -61,6 +68,7 @@ struct CompensationPage: Page {
             let closed = try decision == .allowed ? ClosedCompensation(of: school, today: visit.today, in: tx) : nil
             return (try CompensationList(shown, for: visit, in: tx), decision == .allowed, closed)
         }
+        let payouts: [UUID: Payout] = try await Self.payouts(of: school, shown, visit, database)
         let isClosed = list.naming.booked.isClosed
         let format = visit.format
         title = visit.tr("Compensation at home")
@@ -81,7 +89,7 @@ struct CompensationPage: Page {
                 paidText: format.list(of: child.days(.paid)), reckoning: list.reckoning(of: child), amount: child.amount,
                 amountText: format.money(child.amount), toBePaid: child.toBePaid, toBePaidText: format.money(child.toBePaid),
                 struck: child.struck.map { Struck(days: $0.days.map(\.iso), daysText: format.list(of: $0.days), reason: $0.reason) },
-                notes: list.notes(of: child))
+                notes: list.notes(of: child), payout: isClosed && child.toBePaid > .zero ? payouts[child.person] : nil)
         }
         let choices = list.children.filter { !$0.own.isEmpty }.map { (value: $0.id, title: "\($0.who), \($0.schoolClass)") }
         let all = [
@@ -97,6 +105,19 @@ struct CompensationPage: Page {
         nothing = .empty(
             visit.tr("Nobody is compensated in this month"),
             visit.tr("A child comes onto this list with a category for those taught at home, and his document."))
+    }
+
+    /// Returns the pages on which the accountant pays a month's sums, by child.
+    private static func payouts(
+        of school: UUID, _ month: SheetMonth, _ visit: Visit, _ database: Database
+    ) async throws -> [UUID: Payout] {
+        try await database.read { tx in
+            let decision = try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: tx)
+            guard decision == .allowed else { return [:] }
+            return try CompensationDue.identifiers(of: school, month, in: tx).mapValues {
+                Payout(id: $0, address: Routes.address("/ledger/schools/{school}/payouts/{payout}", school, $0))
+            }
+        }
     }
 }
 

@@ -42,6 +42,8 @@ struct FedDay: Sendable, Equatable {
     var meals: [String] = []
     /// What each category paid, the largest amount first.
     var parts: [Part] = []
+    /// Whether the child had a portion of which no category paid anything.
+    var hasPaidMeal: Bool = false
 
     var sums: MealSums {
         MealSums(cost: cost, budget: parts.map(\.amount).total, subsidy: subsidy, childDays: parts.reduce(0) { $0 + $1.childDays })
@@ -61,13 +63,19 @@ struct FedDay: Sendable, Equatable {
         let sold = try transaction.records(
             """
             select person_id, day, sum(cost)::bigint as cost, sum(subsidy)::bigint as subsidy,
-                coalesce(array_agg(meal) filter (where cost > 0 and meal is not null), '{}') as meals
+                coalesce(array_agg(meal) filter (where cost > 0 and meal is not null), '{}') as meals,
+                bool_or(case when cost <= budget then false else cost > \(coveredPrice(in: booked)) end) as has_paid_meal
             from (
-                select m.person_id, m.day, m.meal, sum(m.cost) as cost, sum(m.subsidy) as subsidy
+                select m.person_id, m.day, m.meal, sum(m.cost) as cost, sum(m.subsidy) as subsidy,
+                    sum(m.budget) as budget
                 from \(booked.movements(of: people)) m group by m.sale_id, m.person_id, m.day, m.meal
             ) sold group by person_id, day having sum(cost) <> 0 or sum(subsidy) <> 0
             """
-        ) { try FedDay(person: $0["person_id"], day: $0["day"], cost: $0["cost"], subsidy: $0["subsidy"], meals: $0["meals"]) }
+        ) { row in
+            try FedDay(
+                person: row["person_id"], day: row["day"], cost: row["cost"], subsidy: row["subsidy"],
+                meals: row["meals"], hasPaidMeal: row["has_paid_meal"])
+        }
         var days = Dictionary(sold.map { ($0.key, $0) }, uniquingKeysWith: { $1 })
         let first: Day = booked.month.first
         let narrowed: SQL = people.map { "and person_id = any(\($0))" } ?? ""
@@ -94,6 +102,18 @@ struct FedDay: Sendable, Equatable {
         }
         for (key, part) in parts { days[key, default: FedDay(person: key.person, day: key.day)].parts.append(part) }
         return days.values.sorted { $0.day < $1.day }
+    }
+
+    /// The whole price of those portions of the sale `sold` of which a category has paid anything by a month's end.
+    private static func coveredPrice(in booked: BookedMonth) -> SQL {
+        """
+        (select coalesce(sum(price), 0) from (
+            select (
+                select max((portion ->> 'price')::bigint) from sale s, jsonb_array_elements(s.portions) portion
+                where s.id = sold.sale_id and portion ->> 'meal' = p.meal) as price
+            from budget_part p where p.sale_id = sold.sale_id and p.month <= \(booked.month.first)
+            group by p.meal having sum(p.amount_kopecks) > 0) covered)
+        """
     }
 }
 

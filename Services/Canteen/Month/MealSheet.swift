@@ -10,6 +10,8 @@ struct MealSheet: Sendable, Equatable {
         let person: UUID
         let category: UUID?
         var days: [Day: MealSums] = [:]
+        /// The days on which the row holds a meal that no category paid.
+        var paidMeals: Set<Day> = []
 
         var sums: MealSums { days.values.total }
     }
@@ -40,6 +42,7 @@ struct MealSheet: Sendable, Equatable {
                     let sums = (rows[category]?.days[fed.day] ?? MealSums()) + share
                     rows[category, default: Row(person: person, category: category)].days[fed.day] = sums
                 }
+                if fed.hasPaidMeal { rows[fed.parts.first?.category ?? first]?.paidMeals.insert(fed.day) }
             }
             return Array(rows.values)
         }

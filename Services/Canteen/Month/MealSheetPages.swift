@@ -128,6 +128,31 @@ struct MealSheetPage: Page {
         let pupils: [Pupil]
     }
 
+    /// The accounts from their opening balances to their closing ones.
+    struct Accounts: Encodable, Sendable, Equatable {
+        struct Row: Encodable, Sendable, Equatable {
+            let title: String
+            let amounts: [Money]
+            let sums: [String]
+        }
+
+        let titles: [String]
+        let rows: [Row]
+        let total: Row?
+        let legend: String
+
+        init(_ table: DataTable, legend: String, _ visit: Visit) {
+            let all: [Row] = table.rows.map { row in
+                let sums: [TableCell] = Array(row.cells.dropFirst())
+                return Row(title: row[0].written(visit), amounts: sums.compactMap(\.amount), sums: sums.map { $0.written(visit) })
+            }
+            titles = table.columns.dropFirst().map(\.title)
+            rows = Array(all.dropLast())
+            total = all.last
+            self.legend = legend
+        }
+    }
+
     static let template = "month/sheet"
     let title: String
     let section: String
@@ -143,6 +168,8 @@ struct MealSheetPage: Page {
     let total: MonthRow
     let legend: String
     let corrections: MonthTable?
+    /// Where it is there, the page leaves `accountTitles` and each pupil's `account` to programs.
+    let accounts: Accounts?
     let byDay: MonthTable
     let isNamed: Bool
     let nothing: StateBlock
@@ -176,11 +203,13 @@ struct MealSheetPage: Page {
         dates = days.map {
             Column(day: $0.day.day, date: visit.format.date($0.day), children: $0.children, address: read.lines(of: sheet, day: $0.day))
         }
-        let table = read.tableOfPupils(sheet, ordered)
+        let table = read.tableOfPupils(sheet, ordered, withAccounts: true)
         let places = Places(table, days: days.count, figures: sums.count)
         accountTitles = table.columns[places.account].map(\.title)
+        let balances: DataTable? = read.tableOfAccounts(sheet)
+        accounts = balances.map { Accounts($0, legend: read.legendOfAccounts(sheet), visit) }
         // The page has no column of numbers.
-        width = table.columns.count - 1
+        width = table.columns.count - 1 - (balances == nil ? 0 : places.account.count)
         groups = Self.groups(of: table, places, visit)
         total = places.monthRow(table.rows[table.rows.count - 1], visit)
         corrections = read.tableOfCorrections(sheet).map {

@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Paper
+import Spreadsheet
 import Web
 
 extension MealSheets {
@@ -21,9 +22,13 @@ extension MealSheets {
         let visit = naming.visit
         let groups = groups(of: sheet)
         let head = head(of: sheet, groups).map { "\($0.title): \($0.count)" }.joined(separator: ". ")
-        var blocks = notices + [.text("\(head). \(legend)"), .table(tableOfPupils(sheet, groups))]
+        let pupils: DataTable = tableOfPupils(sheet, groups, withAccounts: !hasOpeningBalances)
+        var blocks = notices + [.text("\(head). \(legend)"), .table(pupils)]
         if let corrections = tableOfCorrections(sheet) {
             blocks += [.heading(visit.tr("Corrections of closed months")), .table(corrections)]
+        }
+        if let accounts = tableOfAccounts(sheet) {
+            blocks += [.heading(visit.tr("Accounts in the month")), .table(accounts), .text(legendOfAccounts(sheet))]
         }
         blocks += [.table(tableOfDays(sheet))]
         let teacher = Paper.Signature(

@@ -28,7 +28,8 @@ extension MealSheets {
     /// Returns each category's heading with its pupils, and their total.
     ///
     /// A row has number, name, a sign for each day, the days fed, the sums and, where shown, the pupil's account.
-    func tableOfPupils(_ sheet: MealSheet, _ groups: [Group]) -> DataTable {
+    func tableOfPupils(_ sheet: MealSheet, _ groups: [Group], withAccounts: Bool) -> DataTable {
+        let accounts: [UUID: MealMonthAccount] = withAccounts ? self.accounts : [:]
         let visit = naming.visit
         let dates = sheet.dates
         let figures = figures
@@ -41,7 +42,7 @@ extension MealSheets {
                 number += 1
                 let name = TableCell.text(naming.pupil(row.person)).onPage(address: lines(of: sheet, child: row.person))
                 var line: [TableCell] = [.number(number), name]
-                line += dates.map { row.days[$0] == nil ? .empty : .text(mark(row.days[$0])) }
+                line += dates.map { row.days[$0] == nil ? .empty : .text(mark(of: row, on: $0)) }
                 line += [.number(row.days.count)] + cells(row.sums, figures)
                 if seen.insert(row.person).inserted, let account = accounts[row.person] {
                     line += [.money(account.paidIn), .money(account.balance)]

@@ -80,10 +80,20 @@ struct MealSheets: Sendable {
             + [Figure(title: visit.tr("Parents, ₽")) { $0.parents }]
     }
 
-    /// Returns a day's mark in a row: «+» for a child-day, «•» for a meal without the budget's money, else nothing.
-    func mark(_ sums: MealSums?) -> String { sums.map { $0.childDays > 0 ? "+" : "•" } ?? "" }
+    /// Returns a day's mark in a row: «+» for a child-day, «•» for a meal without the budget's money, or both.
+    func mark(of row: MealSheet.Row, on day: Day) -> String {
+        guard let sums = row.days[day] else { return "" }
+        guard sums.childDays > 0 else { return "•" }
+        return marksPaidMeals && row.paidMeals.contains(day) ? "+•" : "+"
+    }
 
-    var legend: String { naming.visit.tr("«+»: a child-day, the category paid. «•»: ate without the budget's money.") }
+    private var marksPaidMeals: Bool { naming.roster.titles.marksPaidMeals == true }
+
+    var legend: String {
+        let visit: Visit = naming.visit
+        let signs: String = visit.tr("«+»: a child-day, the category paid. «•»: ate without the budget's money.")
+        return marksPaidMeals ? "\(signs) \(visit.tr("«+•»: one meal by the category, another without it."))" : signs
+    }
 
     /// Returns the counts above a sheet: pupils in the class, children fed, and children of each category.
     func head(of sheet: MealSheet, _ groups: [Group]) -> [(title: String, count: Int)] {

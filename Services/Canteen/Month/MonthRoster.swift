@@ -10,6 +10,8 @@ struct MonthRoster: Sendable {
         var school: String = ""
         var classes: [UUID: ClassName] = [:]
         var categories: [UUID: String] = [:]
+        /// Whether the sheets mark a paid meal beside a free one; nil for a month that was signed without that mark.
+        var marksPaidMeals: Bool?
     }
 
     /// A pupil's stay in a class of the school, or the role of a person who signs the reports.
@@ -127,7 +129,7 @@ extension MonthRoster {
         let titles = try Titles(
             school: Directory.school(school, in: transaction)?.name ?? "",
             classes: Dictionary(Directory.classes(classes, in: transaction).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 }),
-            categories: Dictionary(categories, uniquingKeysWith: { $1 }))
+            categories: Dictionary(categories, uniquingKeysWith: { $1 }), marksPaidMeals: true)
         return MonthRoster(titles: titles, pupils: pupils, signers: signers)
     }
 }

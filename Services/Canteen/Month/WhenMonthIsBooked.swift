@@ -10,9 +10,10 @@ import Postgres
 /// month.
 enum WhenMonthIsBooked {
     static let hearing = Hearing(
-        queue: "canteen.months", [.each(MealMonthChanged.self) { heard, tx, _ in try react(to: heard, in: tx) }.kept(in: "booked_month")])
+        queue: "canteen.months",
+        [.each(MealMonthChanged.self) { heard, tx, outbox in try react(to: heard, in: tx, outbox) }.kept(in: "booked_month")])
 
-    static func react(to heard: Received<MealMonthChanged>, in transaction: borrowing Transaction) throws {
+    static func react(to heard: Received<MealMonthChanged>, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let told = heard.event
         let month = SheetMonth(of: heard.event.month)
         let own: SQL = "school_id = \(told.schoolID) and month = \(month.first)"
@@ -33,18 +34,23 @@ enum WhenMonthIsBooked {
             "delete from month_account where \(own)", "delete from month_person where \(own)", "delete from compensated_day where \(own)",
             "delete from overpaid_compensation where \(own)",
             """
-            insert into month_account (school_id, month, person_id, paid_in_kopecks, balance_kopecks)
+            insert into month_account (school_id, month, person_id, paid_in_kopecks, balance_kopecks, opening_kopecks,
+                transferred_kopecks)
             select \(told.schoolID), \(month.first), *
-            from unnest(\(told.accounts.map(\.personID))::uuid[], \(told.accounts.map(\.paidIn))::bigint[], \(told.accounts.map(\.balance))::bigint[])
+            from unnest(\(told.accounts.map(\.personID))::uuid[], \(told.accounts.map(\.paidIn))::bigint[], \(told.accounts.map(\.balance))::bigint[],
+                \(told.accounts.map(\.opening))::bigint[], \(told.accounts.map(\.transferred))::bigint[])
             on conflict do nothing
             """,
         ])
-        guard let closedAt = told.closedAt else { return }
+        guard let closedAt = told.closedAt else {
+            return try CompensationDue.set([:], of: told.schoolID, month, in: transaction, outbox)
+        }
         var booked = try BookedMonth.of(told.schoolID, month, in: transaction)
         (booked.closedOn, booked.isFirstOpen) = (nil, true)
         let compensation = try Compensation(of: booked, today: booked.zone.day(of: closedAt), in: transaction)
         let eaters = try FedDay.all(of: booked, in: transaction).map(\.person)
         try compensation.keep(for: booked, in: transaction)
+        try CompensationDue.set(compensation.toBePaid, of: told.schoolID, month, in: transaction, outbox)
         try MonthRoster(of: booked, with: Set(eaters + compensation.days.map(\.person)), in: transaction).keep(for: booked, in: transaction)
     }
 }

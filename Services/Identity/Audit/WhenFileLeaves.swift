@@ -37,6 +37,7 @@ extension NamedPaper {
         case .substitutions: "hours of substitutions"
         case .mealSheet: "sheet of meals"
         case .compensation: "sheet of compensation"
+        case .payoutOrder: "payment order to a family"
         case .certificateRegister: "register of certificates"
         case .refusedRows: "rows of a list that were not loaded"
         }

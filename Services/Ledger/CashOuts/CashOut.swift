@@ -36,6 +36,8 @@ enum CashOutRefused: Error, Equatable {
     case noRequest
     /// It has been paid, refused or withdrawn before.
     case hasEnded
+    /// Its payment order is made, and may be at the bank already.
+    case isOrdered
     case noPaper
     case noReason
     /// A sale without a connection has left less than was held.
@@ -150,7 +152,10 @@ struct EndCashOut {
                 at: now)
         case .refused(let words):
             guard !words.isEmpty, words.count <= AskRefund.longestReason else { throw CashOutRefused.noReason }
-        case .withdrawn: break
+        case .withdrawn:
+            guard try transaction.first("select id from payout_order where id = \(id)", as: UUID.self) == nil else {
+                throw CashOutRefused.isOrdered
+            }
         }
         try transaction.execute(
             """

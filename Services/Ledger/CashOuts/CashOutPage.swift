@@ -221,6 +221,8 @@ struct CashOutForm {
         case .idTaken:
             FieldErrors(["id": visit.tr("Its number belongs to another movement. Refuse it and have it asked for once more; nothing was paid.")])
         case .hasEnded: FieldErrors(["id": visit.tr("This request has been paid, refused or taken back meanwhile.")])
+        case .isOrdered:
+            FieldErrors(["id": visit.tr("The school has made the payment order already. Ask its accountant to stop it.")])
         case .noPaper: FieldErrors(["paper": visit.tr("Write the number of the order by which it is paid.")])
         case .noReason: FieldErrors(["answer": visit.tr("Say in a sentence why the money is not paid out.")])
         case .dayClosed:

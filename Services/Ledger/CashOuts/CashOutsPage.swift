@@ -22,6 +22,8 @@ struct CashOutsPage: Page {
         let answer: String?
         let payPath: String
         let refusePath: String
+        /// The page of its payment order; nil for cash.
+        let orderPath: String?
         let paperField: Field
         let answerField: Field
     }
@@ -76,6 +78,8 @@ extension CashOutsPage {
                     isOverdue: request.state == .asked && request.dueOn < visit.today, answer: request.answer,
                     payPath: Routes.address("/ledger/schools/{school}/cash-outs/{request}/payment", request.schoolID, request.id),
                     refusePath: Routes.address("/ledger/schools/{school}/cash-outs/{request}/refusal", request.schoolID, request.id),
+                    orderPath: request.way == .bank
+                        ? Routes.address("/ledger/schools/{school}/payouts/{payout}", request.schoolID, request.id) : nil,
                     paperField: form.field(CashOutInputs.paper.or(""), id: "paper-\(request.id.text)"),
                     answerField: form.field(CashOutInputs.answer.or(""), id: "answer-\(request.id.text)"))
             )

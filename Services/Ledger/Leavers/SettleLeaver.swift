@@ -17,7 +17,10 @@ struct SettleLeaver {
         let details = Input.text(
             "details", .tr("For a bank: whose account, its number and the bank's code (БИК)"), maximumLength: AskCashOut.longestDetails
         ).optional
-        let paper = Input.line("paper", .tr("Number of the order"), maximumLength: 40)
+        let paper = Input.line(
+            "paper", .tr("Number of the order"), maximumLength: 40,
+            hint: .tr("For a bank leave it empty, to make the payment order here.")
+        ).or("")
     }
 
     struct Transfer: Inputs {
@@ -47,15 +50,19 @@ struct SettleLeaver {
         let reader = try await visit.formReader()
         let inputs = Self.payout
         let (amount, way, details, paper) = try reader.read(inputs.amount, inputs.way, inputs.details, inputs.paper)
+        let isToBeOrdered: Bool = way == .bank && paper.isEmpty
         do {
-            return try await settle(visit, reader) { [outbox] account, id, tx in
+            let paid: Answer = try await settle(visit, reader) { [outbox] account, id, tx in
                 let by = visit.viewer.personID
                 try AskCashOut(
                     id: id, child: account.personID, amount: amount, way: way, details: way == .bank ? details ?? "" : "", by: by
                 )
                 .run(in: tx, outbox, at: visit.now)
+                guard !isToBeOrdered else { return }
                 try EndCashOut(id: id, end: .paid(paper: paper), by: by, school: account.schoolID).run(in: tx, outbox, at: visit.now)
             }
+            guard isToBeOrdered else { return paid }
+            return .seeOther(Routes.address("/ledger/schools/{school}/payouts", try visit.uuid("school")))
         } catch let refusal as CashOutRefused {
             throw try CashOutForm.errors(refusal == .hasEnded ? .repeatedWithOtherContents : refusal, visit)
         }

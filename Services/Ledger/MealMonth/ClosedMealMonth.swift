@@ -15,6 +15,8 @@ struct MonthWording: Codable, Sendable, Equatable {
     let school: String
     let signers: MealSigners
     let categories: [Category]
+    /// Whether the act has a column for each budget; nil for a month that was closed, and signed, with one for all.
+    let isActBySource: Bool?
 }
 
 extension MonthWording {
@@ -22,6 +24,7 @@ extension MonthWording {
     init(of school: UUID, in transaction: borrowing Transaction) throws {
         self.school = try Directory.school(school, in: transaction)?.name ?? ""
         signers = try transaction.signers(of: school)
+        isActBySource = true
         categories = try transaction.records("select id, title, budget from meal_category where school_id = \(school) order by id") { row in
             try Category(id: row["id"], title: row["title"], budget: MealBudget(rawValue: row["budget"]) ?? .municipal)
         }

@@ -45,22 +45,30 @@ struct MonthBooks: Sendable {
         ) { try MealMonthSum(day: $0["day"], categoryID: $0["category_id"], amount: $0["amount"]) }
     }
 
-    /// What was paid into the accounts of the school's pupils in a month, and what they held at its end (SM-6).
+    /// What the accounts of the school's pupils held before and after a month, and what was paid in and moved (SM-6).
     func accounts(in month: Month, _ transaction: borrowing Transaction) throws -> [MealMonthAccount] {
         let start = zone.start(of: month.first)
         let end = zone.start(of: month.next.first)
         return try transaction.records(
             """
-            select m.person_id, since.paid_in, m.balance - since.later as balance
+            select m.person_id, since.paid_in, m.balance - since.later as balance,
+                m.balance - since.whole as opening, since.transferred
             from meals_account m
             cross join lateral (
                 select coalesce(sum(moved) filter (where made_at < \(end) and kind in ('topUp', 'return')), 0)::bigint as paid_in,
-                    coalesce(sum(moved) filter (where made_at >= \(end)), 0)::bigint as later
+                    coalesce(sum(moved) filter (where made_at >= \(end)), 0)::bigint as later,
+                    coalesce(sum(moved), 0)::bigint as whole,
+                    coalesce(sum(moved) filter (where made_at < \(end) and kind in ('familyTransfer', 'payout')), 0)::bigint
+                        as transferred
                 from (select moved, made_at, kind from account_line where line_of = m.id and made_at >= \(start) offset 0) line
             ) since
             where m.school_id = \(school) order by m.person_id
             """
-        ) { try MealMonthAccount(personID: $0["person_id"], paidIn: $0["paid_in"], balance: $0["balance"]) }
+        ) { row in
+            try MealMonthAccount(
+                personID: row["person_id"], paidIn: row["paid_in"], balance: row["balance"], opening: row["opening"],
+                transferred: row["transferred"])
+        }
     }
 
     /// The last month that is closed.

@@ -2,16 +2,10 @@ import Foundation
 import Kernel
 import Web
 
-/// The bank details of an organisation, checked as a bank will check them.
+/// The bank details of an organisation or a person, checked as a bank will check them.
 struct BankPartyInputs: Inputs, ReadableInput {
-    let name: Input<String> = BankPartyInputs.text("name", .tr("Name of the organisation"), maximumLength: 160)
-    let inn: Input<String> = Input.line("inn", .tr("INN"), maximumLength: 40).assisted(inputMode: "numeric")
-        .converted(
-            .tr("An INN has 10 digits, or 12 for a sole trader."),
-            read: { $0.groupedDigits.flatMap { [10, 12].contains($0.count) ? $0 : nil } }, written: { $0 }
-        )
-        .checked(.tr("The check digit does not fit: one of the digits is mistyped.")) { inn, _ in CheckDigits.isINN(inn)
-        }
+    let name: Input<String>
+    let inn: Input<String>
     let kpp: Input<String> = Input.line("kpp", .tr("KPP"), maximumLength: 40, hint: .tr("A sole trader has none."))
         .converted(.tr("A KPP has 9 signs, like 770701001."), read: { BankPartyInputs.kpp($0) }, written: { $0 }).or("")
     let account: Input<String> = Input.digits("account", .tr("Bank account"), count: 20)
@@ -26,6 +20,22 @@ struct BankPartyInputs: Inputs, ReadableInput {
             .tr("An OKTMO has 8 or 11 digits."),
             read: { $0.groupedDigits.flatMap { [8, 11].contains($0.count) ? $0 : nil } }, written: { $0 }
         ).or("")
+
+    /// - Parameter isPerson: whether the details are a private person's, who need not give his ИНН.
+    init(isPerson: Bool = false) {
+        name = Self.text(
+            "name", isPerson ? .tr("Payee's full name") : .tr("Name of the organisation"), maximumLength: 160)
+        let lengths: [Int] = isPerson ? [12] : [10, 12]
+        let number: Input<String> = Input.line("inn", .tr("INN"), maximumLength: 40).assisted(inputMode: "numeric")
+            .converted(
+                isPerson ? .tr("A person's INN has 12 digits.") : .tr("An INN has 10 digits, or 12 for a sole trader."),
+                read: { $0.groupedDigits.flatMap { lengths.contains($0.count) ? $0 : nil } }, written: { $0 }
+            )
+            .checked(.tr("The check digit does not fit: one of the digits is mistyped.")) { inn, _ in
+                CheckDigits.isINN(inn)
+            }
+        inn = isPerson ? number.or("") : number
+    }
 
     /// Returns an optional input for a budget classification code. Its target article may hold letters.
     static func kbk(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input<String> {
@@ -64,6 +74,16 @@ struct BankPartyInputs: Inputs, ReadableInput {
             form.field(city, party?.city), form.field(correspondent, party?.correspondent),
         ]
         return isPayee ? common + [form.field(kbk, party?.kbk), form.field(oktmo, party?.oktmo)] : common
+    }
+
+    /// The form's fields for a private person.
+    func fields(_ form: FormRenderer, ofPerson party: BankParty?) -> [Field] {
+        [
+            form.field(name, party?.name), form.field(account, party?.account), form.field(bic, party?.bic),
+            form.field(bank, party?.bank), form.field(city, party?.city),
+            form.field(correspondent, party?.correspondent),
+            form.field(inn, party?.inn, hint: form.visit.tr("It may be left empty.")),
+        ]
     }
 
     /// Reads the submitted details; nil if they are invalid, and then their errors are added to `errors`.

@@ -62,6 +62,7 @@ struct SettlementPage: Page {
     let owedText: String
     let actPath: String
     let supplierPath: String
+    let tabs: LinkRow
 }
 
 extension SettlementPage {
@@ -123,7 +124,8 @@ extension SettlementPage {
             movedText: settlement.moved == .zero ? nil : visit.signed(settlement.moved), ofOtherMonths: settlement.ofOtherMonths,
             ofOtherMonthsText: settlement.ofOtherMonths == .zero ? nil : visit.signed(settlement.ofOtherMonths), paidToSupplier: paid,
             paidText: visit.money(paid), owedToSupplier: owed, owedText: visit.money(owed), actPath: ActPage.address(read.school, month),
-            supplierPath: Routes.address("/ledger/schools/{school}/supplier", read.school))
+            supplierPath: Routes.address("/ledger/schools/{school}/supplier", read.school),
+            tabs: SettlementTab.month.row(at: read.school, visit))
     }
 
     /// The same as a file for an office program.

@@ -167,6 +167,8 @@ struct SubsidiesPage: Page {
     let count: Int
     /// Whether the form has come back with errors: then it is not folded.
     let isRefused: Bool
+    /// The way to Canteen's categories, which are one place of the menu with this page.
+    let tabs: LinkRow?
 }
 
 extension SubsidiesPage {
@@ -185,7 +187,8 @@ extension SubsidiesPage {
             from: form.field(inputs.from), until: form.field(inputs.until), purpose: form.field(inputs.purpose),
             amount: form.field(inputs.amount), rhythm: form.field(inputs.rhythm),
             wrong: wrong["id"], subsidies: subsidies.map { SubsidyShown($0, [], seesGrounds: true, for: visit) }, isEmpty: all.isEmpty,
-            search: search.field(hasFound: !subsidies.isEmpty, visit), count: subsidies.count, isRefused: !wrong.messages.isEmpty)
+            search: search.field(hasFound: !subsidies.isEmpty, visit), count: subsidies.count, isRefused: !wrong.messages.isEmpty,
+            tabs: visit.tabs(around: "subsidies"))
     }
 }
 

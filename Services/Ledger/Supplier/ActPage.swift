@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Spreadsheet
 import Web
 
 /// The supplier's act of a month (SM-11). Each figure leads to its lines.
@@ -19,6 +18,8 @@ struct ActPage: Page {
         let price: String?
         let sum: Figure
         let shares: [Figure]
+        /// The sum by the columns of the act, in which the budget is divided among its sources.
+        let parts: [Figure]
     }
 
     static let template = "supplier/act"
@@ -34,6 +35,7 @@ struct ActPage: Page {
     let rows: [Row]
     let total: Figure
     let shares: [Figure]
+    let parts: [Figure]
     let pdf: String
     let xlsx: String
     let statement: String
@@ -50,33 +52,33 @@ struct ActPage: Page {
 
 extension ActPage {
     init(_ read: ActPaper, _ visit: Visit) {
-        typealias Place = ActPaper.Place
         let contract = read.contract
         let school = contract.school
         let month = read.act.month
-        let table = read.table(visit)
-        let payers = table.columns.indices.dropFirst(Place.sum + 1)
-        func figure(_ place: Int, of row: TableRow) -> Figure {
-            let amount = row[place].amount ?? .zero
-            return Figure(
-                title: place == Place.sum ? visit.tr("Altogether") : table.columns[place].title, amount: amount,
-                text: visit.plain(amount), address: row[place].address)
+        func figure(_ shares: Shares, of key: SupplierAct.Key?, by payer: Shares.Payer?) -> Figure {
+            Figure(
+                title: payer.map { visit.words($0) } ?? visit.tr("Altogether"), amount: shares[payer],
+                text: visit.plain(shares[payer]), address: read.lines(behind: shares, of: key, by: payer))
         }
+        let payers: [Shares.Payer] = read.act.payers
+        let columns: [Shares.Payer] = read.columns
         title = visit.tr("The supplier's act")
         back = Routes.address("/ledger/schools/{school}/month", school, query: ["month": month.iso])
         sides = [contract.parties[.supplier]?.details.name, contract.schoolName].compactMap(\.self).joined(separator: " · ")
         months = visit.mealMonths(around: month) { Self.address(school, $0) }
         agreement = Routes.address("/canteen/schools/{school}/month/agreement", school, query: ["month": month.iso])
         unfinished = read.unfinished(visit)
-        rows = table.rows.dropLast().map { row in
+        rows = read.act.rows.map { row in
             Row(
-                title: row[Place.title].string ?? "", count: row[Place.count].integer ?? 0,
-                price: row[Place.price].amount.map { visit.plain($0) }, sum: figure(Place.sum, of: row),
-                shares: payers.map { figure($0, of: row) })
+                title: visit.words(row.key), count: row.count, price: row.key.subject.price.map { visit.plain($0) },
+                sum: figure(row.shares, of: row.key, by: nil),
+                shares: payers.map { figure(row.shares, of: row.key, by: $0) },
+                parts: columns.map { figure(row.shares, of: row.key, by: $0) })
         }
-        let totals = table.rows[table.rows.count - 1]
-        total = figure(Place.sum, of: totals)
-        shares = payers.map { figure($0, of: totals) }
+        let totals: Shares = read.act.shares
+        total = figure(totals, of: nil, by: nil)
+        shares = payers.map { figure(totals, of: nil, by: $0) }
+        parts = columns.map { figure(totals, of: nil, by: $0) }
         pdf = Routes.address("/ledger/schools/{school}/act.pdf", school, query: ["month": month.iso])
         xlsx = Routes.address("/ledger/schools/{school}/act.xlsx", school, query: ["month": month.iso])
         statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)

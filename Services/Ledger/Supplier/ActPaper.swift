@@ -20,32 +20,29 @@ struct ActPaper: Sendable {
 
     func unfinished(_ visit: Visit) -> String? { contract.isClosed ? nil : visit.tr("The month is not closed: the act may still change.") }
 
-    /// The places of the table's columns; after the sum stands a column for each payer.
-    enum Place {
-        static let title = 1
-        static let count = 2
-        static let price = 3
-        static let sum = 4
+    /// The sources of the budget that get a column; none in an act that was signed with one column for all.
+    var sources: [Shares.Payer] { contract.isBySource ? act.sources : [] }
+
+    /// The payers whose columns follow the sum.
+    var columns: [Shares.Payer] { contract.isBySource ? sources + act.payers.filter { $0 != .budget } : act.payers }
+
+    /// Returns the address of the lines behind a sum; nil for a payer who paid nothing.
+    func lines(behind shares: Shares, of key: SupplierAct.Key?, by payer: Shares.Payer?) -> String? {
+        guard payer == nil || shares[payer] != .zero else { return nil }
+        let school: UUID = contract.school
+        return ActLines(school: school, month: act.month, row: key?.id(at: school), payer: payer).address
     }
 
-    /// Returns a row for each ration, then the total. Each sum leads to its lines, unless a payer paid nothing.
-    func table(_ visit: Visit) -> DataTable {
-        let payers = act.payers
-        func sum(_ shares: Shares, of key: SupplierAct.Key?, by payer: Shares.Payer?) -> TableCell {
-            let row = key?.id(at: contract.school)
-            let lines = ActLines(school: contract.school, month: act.month, row: row, payer: payer)
-            let isUnpaid = payer != nil && shares[payer] == .zero
-            return TableCell.money(shares[payer]).onPage(address: isUnpaid ? nil : lines.address)
-        }
-        func sums(_ shares: Shares, of key: SupplierAct.Key?) -> [TableCell] {
-            [sum(shares, of: key, by: nil)] + payers.map { sum(shares, of: key, by: $0) }
-        }
+    /// Returns a row for each ration, then the total.
+    private func table(_ visit: Visit) -> DataTable {
+        let payers: [Shares.Payer] = self.columns
+        func sums(_ shares: Shares) -> [TableCell] { [.money(shares.amount)] + payers.map { .money(shares[$0]) } }
         let rows = act.rows.enumerated().map { place, row -> TableRow in
             let price: TableCell = row.key.subject.price.map { .money($0) } ?? .empty
             let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key)), .number(row.count), price]
-            return TableRow(ration + sums(row.shares, of: row.key))
+            return TableRow(ration + sums(row.shares))
         }
-        let total: [TableCell] = [.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares, of: nil)
+        let total: [TableCell] = [.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares)
         var columns: [TableColumn] = [
             .init("№", .figure), .init(visit.tr("Meal and ration")), .init(visit.tr("Quantity"), .figure),
             .init(visit.tr("Price, ₽"), .figure), .init(visit.tr("Sum, ₽"), .figure),
@@ -55,13 +52,24 @@ struct ActPaper: Sendable {
             name: visit.tr("Act"), columns: columns, rows: rows + [TableRow(total, .total)], repeatedColumns: 2)
     }
 
+    /// Returns what each source is to pay, with its КБК where the payer has one.
+    private func dues(_ visit: Visit) -> [Paper.Block] {
+        guard !sources.isEmpty else { return [] }
+        return Fund.allCases.filter { act.shares.part(of: $0) != .zero }.map { fund in
+            let code: String? = contract.parties[.payer]?.expenseCodes[fund.rawValue]
+            let name: String = visit.words(fund) + (code.map { " (\(visit.tr("KBK")) \($0))" } ?? "")
+            return .fact("\(name), ₽", .money(act.shares.part(of: fund)))
+        }
+    }
+
     func paper(_ visit: Visit) -> Paper {
         let supplier = contract.parties[.supplier]
         var blocks: [Paper.Block] = unfinished(visit).map { [.notice($0)] } ?? []
         blocks += contract.facts(visit)
         // Every sheet is signed, so the first says for how much.
         blocks.append(.fact(visit.tr("Total of the act, ₽"), .money(act.total)))
-        blocks += [.table(table(visit)), .fact(visit.tr("The sum in words"), .text(act.total.inRussianWords))]
+        blocks += [.table(table(visit))] + dues(visit)
+        blocks.append(.fact(visit.tr("The sum in words"), .text(act.total.inRussianWords)))
         if let percent = supplier?.vatPercent, let vat = supplier?.vat(in: act.total) {
             blocks.append(.fact(visit.tr("Including VAT of %@ per cent, ₽", percent), .money(vat)))
         } else if supplier != nil {
@@ -69,7 +77,8 @@ struct ActPaper: Sendable {
         }
         blocks.append(.text(visit.tr("The supplier has served these meals, and the customer has accepted them.")))
         let part = Paper.Part(
-            visit.tr("No. %@ of %@", act.month.iso, (act.month.next.first - 1).dotted), blocks: blocks,
+            visit.tr("No. %@ of %@", act.month.iso, (act.month.next.first - 1).dotted),
+            orientation: columns.count > 3 ? .landscape : .portrait, blocks: blocks,
             signatures: contract.signatures(visit, customer: contract.signers.head))
         return Paper(
             title: visit.tr("Act of meals served"), school: contract.schoolName, period: visit.monthWithYear(act.month),

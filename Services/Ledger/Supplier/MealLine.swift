@@ -10,12 +10,18 @@ struct Shares: Sendable, Equatable {
         case budget
         case subsidies
         case parents
+        /// The sources of `budget`.
+        case federal, regional, municipal
     }
 
     var amount: Money = .zero
     var budget: Money = .zero
     var subsidies: Money = .zero
+    /// Two sources of `budget`; the rest of it is municipal.
+    var federal: Money = .zero
+    var regional: Money = .zero
 
+    var municipal: Money { budget - federal - regional }
     var parents: Money { amount - budget - subsidies }
 
     /// A payer's part, or the whole sum for nil.
@@ -25,20 +31,36 @@ struct Shares: Sendable, Equatable {
         case .budget: budget
         case .subsidies: subsidies
         case .parents: parents
+        case .federal: federal
+        case .regional: regional
+        case .municipal: municipal
         }
     }
 
     static func + (left: Shares, right: Shares) -> Shares {
-        Shares(amount: left.amount + right.amount, budget: left.budget + right.budget, subsidies: left.subsidies + right.subsidies)
+        Shares(
+            amount: left.amount + right.amount, budget: left.budget + right.budget,
+            subsidies: left.subsidies + right.subsidies, federal: left.federal + right.federal,
+            regional: left.regional + right.regional)
     }
 
     static func * (shares: Shares, count: Int) -> Shares {
-        Shares(amount: shares.amount * count, budget: shares.budget * count, subsidies: shares.subsidies * count)
+        Shares(
+            amount: shares.amount * count, budget: shares.budget * count, subsidies: shares.subsidies * count,
+            federal: shares.federal * count, regional: shares.regional * count)
     }
 }
 
 /// A charge, reversal or refund in the supplier's account, or several that are alike. What goes back is below zero.
 struct MealLine: Sendable {
+    /// What one category paid for a meal, or got back.
+    struct Claim: Codable, Sendable {
+        let meal: String
+        let category: UUID
+        let amount: Money
+        var source: MealBudget?
+    }
+
     /// The day of the meal.
     let day: Day
     /// What a class's meal is called where its charge names no portions.
@@ -52,6 +74,7 @@ struct MealLine: Sendable {
     let budgetOfMeals: [String: Money]
     /// How many identical movements the line stands for.
     var count: Int = 1
+    var claims: [Claim] = []
 
     /// Splits the line among the rows of an act. A charge that is given back whole takes its portions off their rows.
     func parts(in month: Month) -> [SupplierAct.Row] {
@@ -85,12 +108,38 @@ struct MealLine: Sendable {
             divided[index].subsidies = min(subsidies, divided[index].parents)
             subsidies -= divided[index].subsidies
         }
+        attributeClaims(to: &divided, of: pieces.map(\.subject), sign: sign)
         let corrected = day < month.first ? Month(of: day).first : nil
         return zip(pieces, divided).map { piece, shares in
             SupplierAct.Row(
                 key: .init(corrected: corrected, subject: piece.subject), count: piece.count * sign * count, shares: shares * (sign * count)
             )
         }
+    }
+
+    /// Divides the pieces' budget among its sources. A claim goes to the pieces of its own meal first.
+    private func attributeClaims(to pieces: inout [Shares], of subjects: [SupplierAct.Subject], sign: Int) {
+        for claim in claims where claim.source == .federal || claim.source == .regional {
+            let own: [Int] = subjects.indices.filter { subjects[$0].meal == claim.meal }
+            let places: [Int] = own + subjects.indices.filter { !own.contains($0) }
+            var left: Money = claim.amount * sign
+            for place in places where left > .zero {
+                let part: Money = max(.zero, min(left, pieces[place].municipal))
+                pieces[place].attribute(part, to: claim.source)
+                left -= part
+            }
+            // Money that passes from one budget to another is more than the line's own budget.
+            if let place = places.first { pieces[place].attribute(left, to: claim.source) }
+        }
+    }
+
+    /// Returns the line with each claim's source, as it is in an accounting month.
+    fileprivate func sourced(by budgets: CategoryBudgets, in month: Month) -> MealLine {
+        var line: MealLine = self
+        for place in claims.indices {
+            line.claims[place].source = budgets.budget(of: claims[place].category, in: month)
+        }
+        return line
     }
 }
 
@@ -99,7 +148,8 @@ extension MealLine: Record {
         try self.init(
             day: row["day"], classMeal: row["class_meal"], portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [],
             isPartial: row["is_partial"], shares: Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidised"]),
-            budgetOfMeals: row["budget_of_meals", as: JSON<[String: Money]>?.self]?.value ?? [:], count: row["count"])
+            budgetOfMeals: row["budget_of_meals", as: JSON<[String: Money]>?.self]?.value ?? [:], count: row["count"],
+            claims: row["claims", as: JSON<[Claim]>?.self]?.value ?? [])
     }
 }
 
@@ -115,26 +165,31 @@ struct MealMovement: Sendable {
 extension Transaction {
     /// What a school's supplier was booked in an accounting month, the movements that are alike together.
     func mealLines(of school: UUID, in month: Month) throws -> [MealLine] {
-        try records(
+        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
+        return try records(
             """
-            select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, count(*) as count
+            select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
+                count(*) as count
             from (\(Self.mealLines(of: school, in: month))) l
-            group by day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals
-            """, as: MealLine.self)
+            group by day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims
+            """, as: MealLine.self
+        ).map { $0.sourced(by: budgets, in: month) }
     }
 
     /// Returns the supplier's movements in an accounting month for the meals of one day, one by one.
     func mealMovements(of school: UUID, in month: Month, on day: Day) throws -> [MealMovement] {
-        try records(
+        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
+        return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, 1 as count, kind, what, made_at,
-                (select m.number from meals_account m where m.id = l.account_id) as number
+                claims, (select m.number from meals_account m where m.id = l.account_id) as number
             from (\(Self.mealLines(of: school, in: month))) l where day = \(day)
             order by made_at, movement_id
             """
         ) { row in
             try MealMovement(
-                line: MealLine(row: row), kind: row["kind"], what: row["what"], madeAt: row["made_at"], accountNumber: row["number"])
+                line: MealLine(row: row).sourced(by: budgets, in: month), kind: row["kind"], what: row["what"],
+                madeAt: row["made_at"], accountNumber: row["number"])
         }
     }
 
@@ -144,7 +199,13 @@ extension Transaction {
             case when l.kind = 'charge' then false else -l.amount <> (select k.amount from charge k where k.id = l.charge_id) end as is_partial,
             case when l.budget <> 0 and l.portions -> 1 is not null then (
                 select jsonb_object_agg(p.meal, p.amount) from budget_part p where p.movement_id = l.movement_id
-            ) end as budget_of_meals
+            ) end as budget_of_meals,
+            case when l.budget <> 0 or l.kind <> 'charge' then (
+                select jsonb_agg(
+                    jsonb_build_object('meal', p.meal, 'category', p.category_id, 'amount', p.amount)
+                    order by p.meal, p.category_id)
+                from budget_part p where p.movement_id = l.movement_id and p.school_id = \(school)
+            ) end as claims
         from \(monthOfMeals(month, of: school))
         """
     }

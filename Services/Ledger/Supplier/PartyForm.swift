@@ -17,12 +17,29 @@ struct PartyForm: Inputs {
         .assisted(placeholder: .verbatim("№ 12 от 28.08.2026")).or("")
     let vatPercent = Input.whole("vat", .tr("VAT, %"), in: 0...50, hint: .tr("Included in the prices. Leave it empty if there is no VAT."))
         .optional
+    /// The payer's КБК, each named `kbk-` and its key in `SupplyParty.expenseCodes`.
+    let codes: [Input<String>] = [
+        BankPartyInputs.kbk(
+            "kbk-federal", .tr("KBK of the federal budget"),
+            hint: .tr("Only where the payer has one. It stands in the act and in the order's purpose.")),
+        BankPartyInputs.kbk("kbk-regional", .tr("KBK of the regional budget")),
+        BankPartyInputs.kbk("kbk-municipal", .tr("KBK of the municipal budget")),
+        BankPartyInputs.kbk("kbk-compensation", .tr("KBK of compensation at home")),
+    ]
+
+    static func key(of code: Input<String>) -> String { String(code.name.dropFirst("kbk-".count)) }
 
     /// Reads the submitted details; throws `FieldErrors` with all validation errors at once.
     func party(in reader: FormReader) throws -> SupplyParty {
         guard let side = reader[side] else { throw Problem.badRequest }
-        let (read, signer, contract, vat) = try reader.read(details, signer, contract, vatPercent)
-        return SupplyParty(side: side, details: read, signer: signer, contract: contract, vatPercent: vat)
+        var errors: FieldErrors = FieldErrors()
+        var expenseCodes: [String: String] = [:]
+        for code in codes where side == .payer {
+            if let typed = reader.read(code, noting: &errors), !typed.isEmpty { expenseCodes[Self.key(of: code)] = typed }
+        }
+        let (read, signer, contract, vat) = try reader.read(details, signer, contract, vatPercent, besides: errors)
+        return SupplyParty(
+            side: side, details: read, signer: signer, contract: contract, vatPercent: vat, expenseCodes: expenseCodes)
     }
 
     static func save(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {

@@ -7,7 +7,7 @@ import Web
 struct PartyPage: Page {
     static let template = "supplier/details"
     let title: String
-    let section = "month"
+    let section = "settlement"
     let back: String
     let action: String
     let side: String
@@ -46,7 +46,8 @@ extension PartyPage {
             form.field(inputs.contract, party?.contract), form.field(inputs.vatPercent, party?.vatPercent),
             form.field(inputs.signer, party?.signer),
         ]
-        fields = chosen == .supplier ? common + ofSupplier : common
+        let ofPayer: [Field] = inputs.codes.map { form.field($0, party?.expenseCodes[PartyForm.key(of: $0)]) }
+        fields = common + (chosen == .supplier ? ofSupplier : ofPayer)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         proposed = proposal == nil ? nil : visit.tr("Not saved yet: these are the details of the account into which parents pay.")
     }

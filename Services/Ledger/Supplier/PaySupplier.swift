@@ -21,19 +21,23 @@ struct PaySupplier: Sendable {
     /// The month whose act is paid; nil for an advance.
     let month: Month?
     let by: UUID
+    /// Whose money it is; nil pays any part of the act.
+    var fund: Fund?
 
     /// Records the payment, or throws ``Refused``.
     func run(in tx: borrowing Transaction, at now: Date) throws {
         try tx.lockSupplierPayments(of: school)
         let account = try tx.supplierAccount(of: school)
-        let payment = SupplierPayment(id: id, amount: amount, paidOn: paidOn, number: number, month: month, reverses: nil, reason: "")
+        let payment = SupplierPayment(
+            id: id, amount: amount, paidOn: paidOn, number: number, month: month, reverses: nil, reason: "", fund: fund)
         if let known = account.payments.first(where: { $0.id == id }) {
             guard known == payment else { throw Refused.differs }
             return
         }
-        guard !account.standing.contains(where: { $0.number == number && $0.paidOn == paidOn }) else { throw Refused.numberTaken }
+        guard try !tx.isOrderNumberTaken(number, on: paidOn, at: school, besides: id) else { throw Refused.numberTaken }
         if let month {
-            let left = account.unpaid.first { $0.act.month == month }?.left ?? .zero
+            let open: [SupplierAccount.Due] = account.dues.open.filter { $0.month == month }
+            let left: Money = open.filter { fund == nil || $0.fund == fund }.map(\.left).total
             guard amount <= left else { throw Refused.beyondAct(left: left) }
         }
         try tx.post(payment, of: school, by: by, at: now)
@@ -55,7 +59,7 @@ struct ReverseSupplierPayment: Sendable {
         guard !payments.contains(where: { $0.reverses == payment }) else { return true }
         let reversal = SupplierPayment(
             id: .derived(from: payment, "reversal"), amount: -wrong.amount, paidOn: max(today, wrong.paidOn), number: wrong.number,
-            month: wrong.month, reverses: payment, reason: reason)
+            month: wrong.month, reverses: payment, reason: reason, fund: wrong.fund)
         try tx.post(reversal, of: school, by: by, at: now)
         return true
     }
@@ -72,9 +76,11 @@ extension Transaction {
         try execute(
             """
             with paid as (update supplier_paid set balance = balance + \(payment.amount) where school_id = \(school))
-            insert into supplier_payment (id, school_id, source, target, amount, paid_on, number, month, reverses, reason, made_by, made_at)
+            insert into supplier_payment
+                (id, school_id, source, target, amount, paid_on, number, month, reverses, reason, fund, made_by, made_at)
             values (\(payment.id), \(school), \(source), \(target), \(payment.amount.absolute), \(payment.paidOn), \(payment.number),
-                \(payment.month?.first), \(payment.reverses), \(payment.reason), \(person), \(now))
+                \(payment.month?.first), \(payment.reverses), \(payment.reason), \(payment.fund?.rawValue),
+                \(person), \(now))
             """)
     }
 }

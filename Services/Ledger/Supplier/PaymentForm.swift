@@ -11,6 +11,7 @@ struct PaymentForm {
         let token = FormKey.token
         /// The month whose act is paid; empty for an advance.
         let month = Input.month("month", .tr("For the act of")).optional
+        let fund: Input<Fund?> = Input.choice("source", .tr("Whose money"), of: Fund.allCases).optional
         let amount = Input.sum("amount", .tr("Sum"), upTo: .mostWritten)
         let day = Input.day("day", .tr("Day of the payment")).within(days: -1830...0)
         let number: Input<Int> = .orderNumber
@@ -24,10 +25,12 @@ struct PaymentForm {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()
         let inputs = Self.fields
-        let (month, amount, day, number) = try reader.read(inputs.month, inputs.amount, inputs.day, inputs.number)
+        let (month, fund, amount, day, number) = try reader.read(
+            inputs.month, inputs.fund, inputs.amount, inputs.day, inputs.number)
         let id = reader.form.newID("supplier payment", of: school, token: inputs.token.name, at: visit.now)
         let payment = PaySupplier(
-            id: id, school: school, amount: amount, paidOn: day, number: number, month: month, by: visit.viewer.personID)
+            id: id, school: school, amount: amount, paidOn: day, number: number, month: month, by: visit.viewer.personID,
+            fund: fund)
         do {
             try await database.transaction { try payment.run(in: $0, at: visit.now) }
         } catch let refused as PaySupplier.Refused {
@@ -38,7 +41,12 @@ struct PaymentForm {
                 ])
             case .numberTaken: throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
             case .beyondAct(let left):
-                throw FieldErrors(inputs.amount, visit.tr("Of this act %@ is left to pay. Record more as an advance.", visit.money(left)))
+                let sum: String = visit.money(left)
+                let message: String =
+                    fund == nil
+                    ? visit.tr("Of this act %@ is left to pay. Record more as an advance.", sum)
+                    : visit.tr("Of this act this source has %@ left to pay. Record more as an advance.", sum)
+                throw FieldErrors(inputs.amount, message)
             }
         }
         return .seeOther(Routes.address("/ledger/schools/{school}/supplier/payments/{order}", school, id, query: ["saved": 1]))
@@ -89,6 +97,7 @@ struct RecordedPayment: Sendable {
         }
         return PaymentOrder(
             number: payment.number, day: payment.paidOn, amount: payment.amount, payer: payer.details,
-            payee: supplier.details, subject: what + contract, vat: vat ?? "Без НДС.")
+            payee: supplier.details, subject: what + contract, vat: vat ?? "Без НДС.",
+            expenseCode: payment.fund.flatMap { payer.expenseCodes[$0.rawValue] } ?? "")
     }
 }

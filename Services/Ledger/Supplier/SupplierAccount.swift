@@ -14,13 +14,16 @@ struct SupplierPayment: Sendable, Equatable {
     let month: Month?
     let reverses: UUID?
     let reason: String
+    /// Whose money it is; nil where that was not said.
+    var fund: Fund?
 }
 
 extension SupplierPayment: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             id: row["id"], amount: row["amount"], paidOn: row["paid_on"], number: row["number"],
-            month: row["month", as: Day?.self].map(Month.init(of:)), reverses: row["reverses"], reason: row["reason"])
+            month: row["month", as: Day?.self].map(Month.init(of:)), reverses: row["reverses"], reason: row["reason"],
+            fund: row["fund", as: String?.self].flatMap(Fund.init(rawValue:)))
     }
 }
 
@@ -28,11 +31,19 @@ extension SupplierPayment: Record {
 struct SupplierAccount: Sendable {
     struct Act: Sendable, Equatable {
         let month: Month
-        let total: Money
+        let shares: Shares
         let isClosed: Bool
 
+        var total: Money { shares.amount }
         /// The act's date in the account: the last day of its month.
         var day: Day { month.next.first - 1 }
+    }
+
+    /// What is left to pay of one source's part of an act.
+    struct Due: Sendable, Equatable {
+        let month: Month
+        let fund: Fund
+        var left: Money
     }
 
     /// The acts, oldest first, like `payments`.
@@ -53,37 +64,104 @@ struct SupplierAccount: Sendable {
         return payments.filter { $0.reverses == nil && !reversed.contains($0.id) }
     }
 
-    /// What is left to pay of each act. Advances, and what an act was paid too much, go to the oldest ones.
+    /// What is left to pay of each act.
     var unpaid: [(act: Act, left: Money)] {
-        let own = acts.map { act in max(.zero, act.total - payments.filter { $0.month == act.month }.map(\.amount).total) }
-        var spare = own.total - debt()
-        return zip(acts, own).map { act, left in
-            let covered = min(left, spare)
-            spare -= covered
-            return (act, left - covered)
+        let open: [Due] = dues.open
+        return acts.map { act in (act, open.filter { $0.month == act.month }.map(\.left).total) }
+    }
+
+    /// What each source still owes of each act, and what it has paid ahead; the key nil holds advances of no source.
+    ///
+    /// A payment goes to the act that it names; advances, and what an act was paid too much, go to the oldest ones.
+    /// One source never pays for another. A payment of no source pays the children's accounts' part first.
+    var dues: (open: [Due], ahead: [Fund?: Money]) {
+        var open: [Due] = []
+        var ahead: [Fund?: Money] = [:]
+        for act in acts {
+            for fund in Fund.allCases.reversed() {
+                let part: Money = act.shares.part(of: fund)
+                open.append(Due(month: act.month, fund: fund, left: max(.zero, part)))
+                if part < .zero { ahead[fund, default: .zero] -= part }
+            }
         }
+        /// Returns what is not needed of the sum.
+        func pay(_ sum: Money, from fund: Fund?, for month: Month?) -> Money {
+            var rest: Money = sum
+            for place in open.indices where open[place].fund == fund ?? open[place].fund {
+                guard open[place].month == month ?? open[place].month else { continue }
+                let part: Money = min(rest, open[place].left)
+                open[place].left -= part
+                rest -= part
+            }
+            return rest
+        }
+        let payers: [Fund?] = Fund.allCases.map { Optional($0) } + [nil]
+        let made: [SupplierPayment] = standing
+        for fund in payers {
+            for payment in made where payment.fund == fund {
+                let rest: Money = payment.month.map { pay(payment.amount, from: fund, for: $0) } ?? payment.amount
+                ahead[fund, default: .zero] += rest
+            }
+        }
+        for fund in payers { ahead[fund] = pay(ahead[fund] ?? .zero, from: fund, for: nil) }
+        return (open.filter { $0.left > .zero }, ahead.filter { $0.value > .zero })
     }
 }
 
 extension Transaction {
     func supplierAccount(of school: UUID) throws -> SupplierAccount {
-        let acts = try records(
+        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
+        let lastClosed: Day? = try first(
+            "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self)
+        let sums: [(Day, UUID?, Money, Money)] = try rows(
             """
-            select l.month, l.total, exists (select from closed_month c where c.school_id = \(school) and c.month >= l.month) as is_closed
-            from (
-                select month, sum(amount)::bigint as total from meal_line
-                where supplier_id = \(OrganisationAccount.supplier.id(of: school)) group by month
-            ) l
-            where l.total <> 0 order by l.month
-            """
-        ) { row in try SupplierAccount.Act(month: Month(of: row["month"]), total: row["total"], isClosed: row["is_closed"]) }
+            with line as materialized (
+                select movement_id, month, amount, budget from meal_line
+                where supplier_id = \(OrganisationAccount.supplier.id(of: school))
+            )
+            select month, null::uuid, sum(amount)::bigint, sum(budget)::bigint from line group by month
+            union all
+            select month, category_id, 0, sum(amount)::bigint from budget_part
+            where school_id = \(school) and movement_id in (select movement_id from line) group by month, category_id
+            """, as: Day.self, UUID?.self, Money.self, Money.self)
+        var months: [Day: Shares] = [:]
+        for (first, category, amount, budget) in sums {
+            var shares: Shares = months[first] ?? Shares()
+            if let category {
+                shares.attribute(budget, to: budgets.budget(of: category, in: Month(of: first)))
+            } else {
+                shares = shares + Shares(amount: amount, budget: budget)
+            }
+            months[first] = shares
+        }
+        let acts: [SupplierAccount.Act] = months.filter { $0.value != Shares() }.sorted { $0.key < $1.key }
+            .map { first, shares in
+                .init(month: Month(of: first), shares: shares, isClosed: lastClosed.map { first <= $0 } ?? false)
+            }
         return SupplierAccount(acts: acts, payments: try supplierPayments(of: school))
+    }
+
+    /// Counts the closed acts that are not paid in full. It reads the months' published sums instead of every sale.
+    func unpaidActs(of school: UUID) throws -> Int {
+        let totals: [(Day, Money)] = try rows(
+            """
+            select month, (select coalesce(sum((s ->> 'amount')::bigint), 0)::bigint from jsonb_array_elements(sums) s)
+            from told_month where school_id = \(school) and is_closed order by month
+            """, as: Day.self, Money.self)
+        guard let last = totals.last.map({ Month(of: $0.0) }) else { return 0 }
+        let acts: [SupplierAccount.Act] = totals.map {
+            .init(month: Month(of: $0.0), shares: Shares(amount: $0.1), isClosed: true)
+        }
+        var payments: [SupplierPayment] = try supplierPayments(of: school).filter { ($0.month ?? last) <= last }
+        for place in payments.indices { payments[place].fund = nil }
+        return SupplierAccount(acts: acts, payments: payments).unpaid.count { $0.left > .zero }
     }
 
     func supplierPayments(of school: UUID) throws -> [SupplierPayment] {
         try records(
             """
-            select id, case target when 'supplier' then amount else -amount end as amount, paid_on, number, month, reverses, reason
+            select id, case target when 'supplier' then amount else -amount end as amount, paid_on, number, month, reverses, reason,
+                fund
             from supplier_payment where school_id = \(school) order by paid_on, made_at, reverses is not null, number
             """, as: SupplierPayment.self)
     }

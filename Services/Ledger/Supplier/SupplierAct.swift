@@ -13,6 +13,9 @@ struct SupplierAct: Sendable, Equatable {
         case buffet
         case partialRefunds
 
+        /// Canteen's code of the meal; nil where the row names none.
+        var meal: String? { if case .meal(let meal, _, _) = self { meal } else { nil } }
+
         /// The price of one portion; nil where there is no single price.
         var price: Money? {
             switch self {
@@ -72,7 +75,14 @@ struct SupplierAct: Sendable, Equatable {
     var parents: Money { shares.parents }
 
     /// The payers that get a column: subsidies only if they paid anything.
-    var payers: [Shares.Payer] { rows.contains { $0.shares.subsidies != .zero } ? Shares.Payer.allCases : [.budget, .parents] }
+    var payers: [Shares.Payer] {
+        rows.contains { $0.shares.subsidies != .zero } ? [.budget, .subsidies, .parents] : [.budget, .parents]
+    }
+
+    /// The sources of the budget that paid anything.
+    var sources: [Shares.Payer] {
+        [.federal, .regional, .municipal].filter { source in rows.contains { $0.shares[source] != .zero } }
+    }
 }
 
 extension Transaction {
@@ -105,6 +115,9 @@ extension Visit {
         case .budget: tr("Budget")
         case .subsidies: tr("Subsidies")
         case .parents: tr("Parents")
+        case .federal: words(Fund.federal)
+        case .regional: words(Fund.regional)
+        case .municipal: words(Fund.municipal)
         }
     }
 }

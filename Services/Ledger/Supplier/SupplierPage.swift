@@ -14,17 +14,29 @@ struct SupplierPage: Page {
         let amountText: String
     }
 
-    /// The query parameter for the month whose act the form proposes to pay.
-    static let month = Input.month("month")
+    /// What one source owes altogether, or has paid ahead.
+    struct Source: Encodable, Sendable, Equatable {
+        let title: String
+        /// Below zero after an advance.
+        let debt: Money
+        let debtText: String
+        /// The form for its oldest unpaid act; nil when it owes nothing.
+        let address: String?
+    }
+
+    /// The query: the act and the source that the form proposes to pay.
+    static let query: any Inputs = PaymentForm.fields.month.and(PaymentForm.fields.fund)
     static let template = "supplier/show"
     let title: String
-    let section = "month"
+    let section = "settlement"
     let back: String
+    let tabs: LinkRow
     let supplier: String?
     /// What the supplier is owed; negative after an advance.
     let debt: Money
     let debtTitle: String
     let debtText: String
+    let sources: [Source]
     /// The warning shown when the debt includes a month that is not closed.
     let unfinished: String?
     /// The acts, newest first, like `payments`.
@@ -44,10 +56,18 @@ extension SupplierPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (account, parties) = try await database.read { try ($0.supplierAccount(of: school), $0.supplyParties(of: school)) }
+        let (account, parties, number) = try await database.read { tx in
+            try (
+                tx.supplierAccount(of: school), tx.supplyParties(of: school),
+                tx.nextOrderNumber(of: school, on: visit.today)
+            )
+        }
+        let dues: [SupplierAccount.Due] = account.dues.open
         let unpaid = account.unpaid
         title = visit.tr("Payments to the supplier")
         back = Routes.address("/ledger/schools/{school}/month", school)
+        tabs = SettlementTab.supplier.row(at: school, visit)
+        sources = Self.sources(of: account, at: school, visit)
         supplier = parties[.supplier]?.details.name
         debt = account.debt()
         debtTitle = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
@@ -55,7 +75,11 @@ extension SupplierPage {
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
         acts = unpaid.reversed().map { act, left in
-            let paid = left == .zero ? visit.tr("nothing left to pay") : visit.tr("left to pay: %@", visit.money(left))
+            let parts: [String] = dues.reversed().filter { $0.month == act.month }.map {
+                "\(visit.words($0.fund).lowercased()) \(visit.money($0.left))"
+            }
+            let owed: String = visit.tr("left to pay: %@", parts.joined(separator: "; "))
+            let paid: String = left == .zero ? visit.tr("nothing left to pay") : owed
             return Row(
                 title: visit.title(ofAct: act.month), address: ActPage.address(school, act.month),
                 words: act.isClosed ? paid : "\(visit.tr("not closed")) · \(paid)", amount: act.total, amountText: visit.money(act.total))
@@ -71,22 +95,45 @@ extension SupplierPage {
         action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
         token = UUID.v7(at: visit.now).text
         let inputs = PaymentForm.fields
-        let asked = visit.query(Self.month)
+        let asked: Month? = visit.queryReader[inputs.month]
+        let askedFund: Fund? = visit.queryReader[inputs.fund]
         let sent: Month? = form.reader?[inputs.month]
-        let open = unpaid.filter { $0.left > .zero || $0.act.month == sent }
-        let proposed = open.first { $0.act.month == asked } ?? open.first
-        let choices: [(value: Month?, title: String)] = open.map { act, left in
-            (act.month, "\(visit.monthWithYear(act.month)): \(visit.money(left))")
-        }
-        let last = account.payments.filter { $0.paidOn.year == visit.today.year }.map(\.number).max() ?? 0
+        let ofAct: [SupplierAccount.Due] = dues.filter { $0.month == asked }
+        let proposed: SupplierAccount.Due? = ofAct.first { $0.fund == askedFund } ?? ofAct.first ?? dues.first
+        let choices: [(value: Month?, title: String)] = unpaid.filter { $0.left > .zero || $0.act.month == sent }
+            .map { act, left in (act.month, "\(visit.monthWithYear(act.month)): \(visit.money(left))") }
+        let funds: [(value: Fund?, title: String)] = Fund.allCases.map { ($0, visit.words($0)) }
         fields = [
-            form.field(inputs.month, proposed?.act.month, among: choices + [(nil, visit.tr("Advance, without an act"))]),
-            form.field(inputs.amount, proposed?.left), form.field(inputs.day, visit.today), form.field(inputs.number, last % 999_999 + 1),
+            form.field(inputs.month, proposed?.month, among: choices + [(nil, visit.tr("Advance, without an act"))]),
+            form.field(inputs.fund, proposed?.fund ?? Fund.accounts, among: funds),
+            form.field(inputs.amount, proposed?.left), form.field(inputs.day, visit.today),
+            form.field(inputs.number, number),
         ]
-        isFormOpen = form.typed != nil || (asked != nil && proposed?.act.month == asked)
+        isFormOpen = form.typed != nil || !ofAct.isEmpty
         alarm = form.errors["form"]
         details = Routes.address("/ledger/schools/{school}/supplier/details", school)
         statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)
         nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act stands here, with what is left to pay."))
+    }
+
+    private static func sources(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Source] {
+        let (open, ahead) = account.dues
+        let used: [Fund] = Fund.allCases.filter { fund in
+            ahead[fund] != nil || account.acts.contains { $0.shares.part(of: fund) != .zero }
+        }
+        func source(_ title: String, _ debt: Money, _ address: String?) -> Source {
+            let text: String = debt < .zero ? visit.tr("paid ahead: %@", visit.money(-debt)) : visit.money(debt)
+            return Source(title: title, debt: debt, debtText: text, address: address)
+        }
+        let named: [Source] = used.map { fund in
+            let own: [SupplierAccount.Due] = open.filter { $0.fund == fund }
+            let address: String? = own.first.map {
+                Routes.address(
+                    "/ledger/schools/{school}/supplier", school,
+                    query: ["month": $0.month.iso, "source": fund.rawValue], fragment: "pay")
+            }
+            return source(visit.words(fund), own.map(\.left).total - (ahead[fund] ?? .zero), address)
+        }
+        return named + (ahead[Fund?.none].map { [source(visit.tr("Without a source"), -$0, nil)] } ?? [])
     }
 }

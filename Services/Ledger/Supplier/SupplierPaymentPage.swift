@@ -12,7 +12,7 @@ struct SupplierPaymentPage: Page {
 
     static let template = "supplier/payment"
     let title: String
-    let section = "month"
+    let section = "settlement"
     let back: String
     let amount: Money
     let facts: [Fact]
@@ -71,7 +71,10 @@ extension Visit {
     }
 
     /// Returns what a payment is for: a month's act, or an advance.
-    func object(of payment: SupplierPayment) -> String { payment.month.map(title(ofAct:)) ?? tr("Advance, without an act") }
+    func object(of payment: SupplierPayment) -> String {
+        let act: String = payment.month.map(title(ofAct:)) ?? tr("Advance, without an act")
+        return payment.fund.map { "\(act) · \(words($0))" } ?? act
+    }
 
     func title(ofAct month: Month) -> String { tr("Act for %@", monthWithYear(month)) }
 }

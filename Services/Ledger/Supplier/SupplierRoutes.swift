@@ -44,7 +44,7 @@ struct SupplierRoutes {
         let database = database
         let school = RouteSubject.school(parameter: "school")
         let form = PaymentForm(database: database)
-        book.page("/ledger/schools/{school}/supplier", .closeMealMonth, about: school, inputs: SupplierPage.month) {
+        book.page("/ledger/schools/{school}/supplier", .closeMealMonth, about: school, inputs: SupplierPage.query) {
             try await SupplierPage(for: $0, database)
         }
         book.page(

@@ -55,7 +55,7 @@ struct SupplierStatement: Sendable {
         end = min(months.upperBound.next.first - 1, visit.today)
         opening = account.debt(after: months.lowerBound.previous)
         closing = account.debt(after: months.upperBound)
-        let acts = account.acts.filter { months.contains($0.month) }
+        let acts = account.acts.filter { months.contains($0.month) && $0.total != .zero }
         let served = acts.map { act in
             let title = visit.title(ofAct: act.month)
             return Line(

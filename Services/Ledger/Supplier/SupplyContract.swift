@@ -11,6 +11,8 @@ struct SupplyContract: Sendable {
     let school: UUID
     /// Whether the month is closed; it then keeps the names as they were at its closing.
     let isClosed: Bool
+    /// Whether the act has a column for each budget.
+    let isBySource: Bool
     let schoolName: String
     let parties: [SupplyParty.Side: SupplyParty]
     let signers: MealSigners
@@ -21,6 +23,7 @@ struct SupplyContract: Sendable {
         school = try visit.uuid("school")
         let closed = try tx.closedMealMonth(month, of: school)
         isClosed = closed != nil
+        isBySource = closed == nil || closed?.wording.isActBySource == true
         schoolName = try closed?.wording.school ?? Directory.school(school, in: tx)?.name ?? ""
         parties = try tx.supplyParties(of: school, at: closed?.closedAt)
         signers = try closed?.signers ?? tx.signers(of: school)

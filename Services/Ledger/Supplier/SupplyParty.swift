@@ -16,6 +16,10 @@ struct SupplyParty: Sendable, Equatable {
     var contract: String = ""
     /// The VAT rate included in the prices; nil without VAT.
     var vatPercent: Int?
+    /// The payer's budget classification codes (КБК), by the raw value of a ``Fund`` or by `compensationKey`.
+    var expenseCodes: [String: String] = [:]
+
+    static let compensationKey: String = "compensation"
 
     /// The details that decide whose account a bank credits or debits.
     var destination: [String] { [details.name, details.inn, details.account, details.bic, details.correspondent] }
@@ -33,7 +37,8 @@ extension SupplyParty: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             side: Side(rawValue: row["side"]) ?? .supplier, details: BankParty(row: row), signer: row["signer"],
-            contract: row["contract"], vatPercent: row["vat_percent"])
+            contract: row["contract"], vatPercent: row["vat_percent"],
+            expenseCodes: row["expense_codes", as: JSON<[String: String]>.self].value)
     }
 }
 
@@ -45,7 +50,7 @@ extension Transaction {
         let parties = try records(
             """
             select distinct on (side) side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo,
-                signer, contract, vat_percent
+                signer, contract, vat_percent, expense_codes
             from supply_party where school_id = \(school) order by side, changed_at > \(moment)::timestamptz, number desc
             """, as: SupplyParty.self)
         return Dictionary(parties.map { ($0.side, $0) }, uniquingKeysWith: { $1 })
@@ -56,11 +61,11 @@ extension Transaction {
         try execute(
             """
             insert into supply_party (school_id, side, name, inn, kpp, account, bank, city, bic, correspondent,
-                kbk, oktmo, signer, contract, vat_percent, changed_by, changed_at)
+                kbk, oktmo, signer, contract, vat_percent, expense_codes, changed_by, changed_at)
             values (\(school), \(party.side.rawValue), \(details.name), \(details.inn), \(details.kpp),
                 \(details.account), \(details.bank), \(details.city), \(details.bic), \(details.correspondent),
                 \(details.kbk), \(details.oktmo), \(party.signer), \(party.contract), \(party.vatPercent),
-                \(person), \(now))
+                \(JSON(party.expenseCodes)), \(person), \(now))
             """)
     }
 }

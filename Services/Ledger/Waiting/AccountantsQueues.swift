@@ -16,10 +16,22 @@ struct AccountantsQueues {
         // Corrections.
 
         // What is still to be paid.
+        lines += try payments(in: tx)
 
         // Certificates.
 
         return lines
+    }
+
+    private func payments(in tx: borrowing Transaction) throws -> [WaitingLine] {
+        [
+            WaitingLine(
+                title: visit.tr("Compensation to be paid"), count: try tx.compensations(of: school).count { !$0.isPaid },
+                address: Routes.address("/ledger/schools/{school}/payouts", school)),
+            WaitingLine(
+                title: visit.tr("Supplier's acts to be paid"), count: try tx.unpaidActs(of: school),
+                address: Routes.address("/ledger/schools/{school}/supplier", school)),
+        ]
     }
 
     private func cashOuts(in tx: borrowing Transaction) throws -> WaitingLine {

@@ -14,7 +14,7 @@ import Testing
 
 extension CanteenOfTests {
     @discardableResult
-    fileprivate func category(
+    func category(
         _ title: String, _ kind: MealCategoryKind, _ grades: ClosedRange<Int>, _ meals: [MealKind], roubles: Int64
     ) async throws -> MealCategory {
         let category = MealCategory(
@@ -24,7 +24,7 @@ extension CanteenOfTests {
         return category
     }
 
-    fileprivate func give(_ category: MealCategory, to child: UUID, number: String = "1", from: Day, until: Day?) async throws {
+    func give(_ category: MealCategory, to child: UUID, number: String = "1", from: Day, until: Day?) async throws {
         try await database.transaction { [today, outbox] tx in
             let child = try #require(try Directory.child(child, in: tx))
             try GiveCategory(

@@ -66,7 +66,9 @@ import Testing
             ] { #expect(report.contains(line), "\(line) in \(report)") }
             let days = (Array(repeating: "«•»", count: 7) + Array(repeating: "«+»", count: 10)).joined(separator: "|")
             let byNumber = try await accountant.monthWorkbook(school.canteen("meal-sheets.xlsx"))
-            #expect(byNumber.contains("1|«0270000002»|\(days)|17|10|1870|820|1050|5000|3950"), "\(byNumber)")
+            #expect(byNumber.contains("1|«0270000002»|\(days)|17|10|1870|820|1050\n"), "\(byNumber)")
+            let account = try #require(byNumber.split(separator: "\n").first { $0.hasPrefix("«0270000002»|") })
+            #expect(account == "«0270000002»|0|5000|0|1050|0|3950")
             let senior = school.canteen("meal-sheet?class=\(school.senior.text)")
             let pupils = try await accountant.monthPage(senior, as: MonthPages.Sheet.self).groups.flatMap(\.pupils)
             let shown = try #require(pupils.first { $0.row.cost == 187_000 })

@@ -257,7 +257,8 @@ extension SchoolOfTests {
         let months = (0..<4).map { Month(of: Day(daysSince1970: 20_700 + $0 * 31)) }
         for _ in 1...200 {
             let acts = months.map {
-                SupplierAccount.Act(month: $0, total: .roubles(.random(in: -20...100, using: &random)), isClosed: true)
+                SupplierAccount.Act(
+                    month: $0, shares: Shares(amount: .roubles(.random(in: -20...100, using: &random))), isClosed: true)
             }
             let payments = (1...3).map { number in
                 SupplierPayment(

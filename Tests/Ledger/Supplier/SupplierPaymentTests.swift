@@ -13,12 +13,12 @@ import Testing
     let school = SchoolOfTests()
 
     static let account = "40702810938000012345"
-    private static let supplier = [
+    static let supplier = [
         "side": "supplier", "name": "ООО «Щи\r\nСумма=1 КонецДокумента»", "inn": "7707 083 893", "kpp": "7707-01-001",
         "account": "№ \(account.prefix(5)).\(account.dropFirst(5))", "bank": "ПАО Сбербанк", "city": "г. Москва", "bic": "044 525 225",
         "correspondent": "301 01 810 4 0000 0000225", "contract": "№ 12 от 28.08.2026", "vat": "22", "signer": "Пирогов П. П.",
     ]
-    private static let payer = [
+    static let payer = [
         "side": "payer", "name": "ИП Агентова А. А.", "inn": "500100732259", "account": "40802810500000000777", "bank": "АО «Альфа-Банк»",
         "city": "Москва", "bic": "044525593", "correspondent": "30101810200000000593",
     ]
@@ -120,7 +120,7 @@ import Testing
             let stale = try await cabinet.reader(school.accountant, provedUntil: .distantPast)
             for act in [
                 "supplier/details", "supplier/payments", "cash-outs/\(some)/payment", "card-payments/\(some)/refunds", "leavers/payouts",
-                "leavers/transfers",
+                "leavers/transfers", "payouts/\(some)/order", "payouts/\(some)/payment",
             ] {
                 let question = try await stale.post(root + act, form)
                 #expect(question.status == .forbidden && question.body.contains("Подтвердите, что это вы"), "\(act)")

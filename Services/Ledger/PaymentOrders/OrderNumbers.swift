@@ -1,0 +1,37 @@
+import Foundation
+import Kernel
+import Postgres
+
+extension Transaction {
+    /// Proposes the number of a school's next payment order: one row of numbers a year, for supplier and families.
+    func nextOrderNumber(of school: UUID, on today: Day) throws -> Int {
+        let last: Int? = try first(
+            """
+            select coalesce(max(number), 0) from (\(Self.orders(of: school))) o
+            where day >= date_trunc('year', \(today)::date::timestamp)::date
+            """, as: Int.self)
+        return (last ?? 0) % 999_999 + 1
+    }
+
+    /// Whether another order of the school has this number and day, by which a bank tells orders apart.
+    ///
+    /// The school's numbers stay locked until the transaction ends.
+    func isOrderNumberTaken(_ number: Int, on day: Day, at school: UUID, besides own: UUID) throws -> Bool {
+        try execute("select pg_advisory_xact_lock(hashtextextended(\("orders of \(school.text)"), 0))")
+        let other: UUID? = try first(
+            """
+            select id from (\(Self.orders(of: school))) o
+            where number = \(number) and day = \(day) and stands and id <> \(own) limit 1
+            """, as: UUID.self)
+        return other != nil
+    }
+
+    private static func orders(of school: UUID) -> SQL {
+        """
+        select p.id, p.number, p.paid_on as day,
+            not exists (select from supplier_payment r where r.reverses = p.id) as stands
+        from supplier_payment p where p.school_id = \(school) and p.reverses is null
+        union all select id, number, day, true from payout_order where school_id = \(school)
+        """
+    }
+}

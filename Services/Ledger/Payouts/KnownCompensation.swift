@@ -1,0 +1,21 @@
+import Events
+import Messaging
+import Postgres
+
+/// Stores what Canteen's closed lists of compensation give each family. A mark of payment stays whatever they say.
+enum KnownCompensation {
+    static let hearing: Hearing = Hearing(
+        queue: "ledger.compensation",
+        [.each(CompensationChanged.self) { heard, tx, _ in try remember(heard.event, version: heard.version, in: tx) }])
+
+    static func remember(_ due: CompensationChanged, version: Int64, in tx: borrowing Transaction) throws {
+        try tx.lockPayouts(of: due.schoolID)
+        try tx.execute(
+            """
+            insert into compensation as known (id, school_id, person_id, month, amount, version)
+            values (\(due.compensationID), \(due.schoolID), \(due.personID), \(due.month), \(due.amount), \(version))
+            on conflict (school_id, person_id, month) do update set amount = excluded.amount, version = excluded.version
+            where excluded.version > known.version
+            """)
+    }
+}

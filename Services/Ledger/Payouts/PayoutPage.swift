@@ -1,0 +1,131 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// One payout to a family: its order for the bank, and its mark of payment.
+struct PayoutPage: Page {
+    typealias Fact = SupplierPaymentPage.Fact
+
+    static let template: String = "payout/show"
+    let title: String
+    let section: String = "settlement"
+    let back: String
+    let amount: Money
+    let isPaid: Bool
+    let facts: [Fact]
+    let saved: String?
+    let alarm: String?
+    /// The URL of the compensation's row on Canteen's list, which names the child.
+    let list: String?
+    /// The URL of the order's file for 1С; nil until payee and payer are entered.
+    let order: String?
+    /// The URL of the form for the payer's details while they are missing.
+    let details: String?
+    let ordering: String
+    let orderFields: [Field]
+    let isOrderOpen: Bool
+    let marking: String
+    let kopecks: Int64
+    let paper: Field
+    let unmarking: String?
+}
+
+extension PayoutPage {
+    private struct Reading: Sendable {
+        let payout: Payout
+        let payer: SupplyParty?
+        /// Who was paid the child's last compensation.
+        let lastPayee: BankParty?
+        let number: Int
+
+        init(_ id: UUID, of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
+            let found: Payout = try tx.payout(id, of: school)
+            payout = found
+            payer = try tx.supplyParties(of: school)[.payer]
+            number = try tx.nextOrderNumber(of: school, on: today)
+            lastPayee = try tx.compensations(of: school).last { $0.child == found.child && $0.order != nil }?.order?
+                .payee
+        }
+
+        /// The payee that the form proposes. A cash-out never gets a compensation's, which would tell whose that is.
+        var proposed: BankParty? {
+            if let order = payout.order { return order.payee }
+            guard case .cashOut(_, let details) = payout.ground else { return lastPayee }
+            return BankParty(writtenAs: details)
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try visit.uuid("payout")
+        let read: Reading = try await database.read { try Reading(id, of: school, on: visit.today, in: $0) }
+        let payout: Payout = read.payout
+        let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let blank: FormRenderer = FormRenderer(for: visit, typed: nil)
+        let isMarking: Bool = sent.reader?.has(PayoutForm.marking.paper) ?? false
+        let form: FormRenderer = isMarking ? blank : sent
+        let inputs: PayoutForm.Ordering = PayoutForm.ordering
+        title = visit.title(of: payout)
+        back = Routes.address("/ledger/schools/{school}/payouts", school)
+        amount = payout.amount
+        kopecks = payout.amount.kopecks
+        isPaid = payout.isPaid
+        facts = Self.facts(of: read, visit)
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks]
+        if case .compensation(let month) = payout.ground {
+            list = Routes.address(
+                "/canteen/schools/{school}/compensation", school, query: ["month": month.iso],
+                fragment: "payout-\(id.text)")
+            let undoing: String = Routes.address("/ledger/schools/{school}/payouts/{payout}/unmarking", school, id)
+            unmarking = payout.isPaid ? undoing : nil
+        } else {
+            list = nil
+            unmarking = nil
+        }
+        let file: String = Routes.address("/ledger/schools/{school}/payouts/{payout}/order.txt", school, id)
+        order = !payout.isPaid && payout.order != nil && read.payer != nil ? file : nil
+        let payer: String = Routes.address(
+            "/ledger/schools/{school}/supplier/details", school, query: ["side": "payer"])
+        details = !payout.isPaid && read.payer == nil ? payer : nil
+        ordering = Routes.address("/ledger/schools/{school}/payouts/{payout}/order", school, id)
+        orderFields =
+            inputs.payee.fields(form, ofPerson: read.proposed) + [
+                form.field(inputs.number, payout.order?.number ?? read.number),
+                form.field(inputs.day, payout.order?.day ?? visit.today),
+            ]
+        isOrderOpen = form.typed != nil || (payout.order == nil && !isMarking)
+        marking = Routes.address("/ledger/schools/{school}/payouts/{payout}/payment", school, id)
+        paper = (isMarking ? sent : blank).field(PayoutForm.marking.paper, payout.order.map { "\($0.number)" })
+    }
+
+    private static func facts(of read: Reading, _ visit: Visit) -> [Fact] {
+        let payout: Payout = read.payout
+        var facts: [Fact] = [
+            Fact(name: visit.tr("Sum"), value: "\(visit.money(payout.amount)) · \(visit.state(of: payout))")
+        ]
+        if case .cashOut(_, let details) = payout.ground {
+            facts.append(Fact(name: visit.tr("The request says"), value: details))
+        }
+        if let payee = payout.order?.payee {
+            facts.append(Fact(name: visit.tr("Payee"), value: "\(payee.name), \(payee.account)"))
+        }
+        if let order = read.payer.flatMap(payout.paymentOrder(from:)) {
+            facts.append(Fact(name: visit.tr("Purpose of the payment"), value: order.purpose))
+        }
+        return facts
+    }
+}
+
+extension BankParty {
+    /// Picks the accounts and the BIC out of details that a family wrote freely; the rest is left empty.
+    init(writtenAs text: String) {
+        let numbers: [String] = text.split { !($0.isASCII && $0.isNumber) }.map(String.init)
+        let accounts: [String] = numbers.filter { $0.count == 20 }
+        self.init(
+            name: "", inn: "", kpp: "", account: accounts.first { !$0.hasPrefix("301") } ?? "", bank: "", city: "",
+            bic: numbers.first { $0.count == 9 && $0.hasPrefix("04") } ?? "",
+            correspondent: accounts.first { $0.hasPrefix("301") } ?? "")
+    }
+}

@@ -1,0 +1,61 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A source of the supplier's money. Each has its own debt, and is paid by its own order.
+enum Fund: String, CaseIterable, Sendable {
+    case federal, regional, municipal
+    /// The children's accounts: the parents' money and subsidies.
+    case accounts
+
+}
+
+extension Shares {
+    /// A source's part.
+    func part(of fund: Fund) -> Money {
+        switch fund {
+        case .federal: federal
+        case .regional: regional
+        case .municipal: municipal
+        case .accounts: amount - budget
+        }
+    }
+
+    /// Names a part of `budget` as federal or regional; what is not named stays municipal.
+    mutating func attribute(_ part: Money, to source: MealBudget?) {
+        if source == .federal { federal += part }
+        if source == .regional { regional += part }
+    }
+}
+
+/// Which budget pays for each of a school's categories. A closed month keeps those of its closing, as its report does.
+struct CategoryBudgets: Sendable {
+    private let current: [MonthWording.Category]
+    private let closed: [Day: [MonthWording.Category]]
+
+    init(of school: UUID, in tx: borrowing Transaction) throws {
+        current = try MonthWording(of: school, in: tx).categories
+        let kept: [(Day, JSON<MonthWording>)] = try tx.rows(
+            "select month, wording from closed_month where school_id = \(school) and wording is not null",
+            as: Day.self, JSON<MonthWording>.self)
+        closed = Dictionary(kept.map { ($0.0, $0.1.value.categories) }, uniquingKeysWith: { $1 })
+    }
+
+    /// Returns a category's budget in an accounting month; nil for a category that is not known.
+    func budget(of category: UUID, in month: Month) -> MealBudget? {
+        (closed[month.first] ?? current).first { $0.id == category }?.budget
+    }
+}
+
+extension Visit {
+    func words(_ fund: Fund) -> String {
+        switch fund {
+        case .federal: tr("Federal budget")
+        case .regional: tr("Regional budget")
+        case .municipal: tr("Municipal budget")
+        case .accounts: tr("Children's accounts")
+        }
+    }
+}

@@ -1,0 +1,21 @@
+import Foundation
+import Web
+
+/// The pages of the menu's entry «Взаиморасчёты».
+enum SettlementTab: Sendable {
+    case month, supplier, families
+
+    /// Returns the row of tabs in which this one is current.
+    func row(at school: UUID, _ visit: Visit) -> LinkRow {
+        let month: String = Routes.address("/ledger/settlement", query: ["school": school])
+        let supplier: String = Routes.address("/ledger/schools/{school}/supplier", school)
+        let families: String = Routes.address("/ledger/schools/{school}/payouts", school)
+        return LinkRow(
+            visit.tr("Settlement"),
+            [
+                .init(visit.tr("The month's totals"), month, isCurrent: self == .month),
+                .init(visit.tr("Payments to the supplier"), supplier, isCurrent: self == .supplier),
+                .init(visit.tr("Payouts to families"), families, isCurrent: self == .families),
+            ])
+    }
+}
