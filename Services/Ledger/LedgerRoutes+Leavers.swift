@@ -25,6 +25,14 @@ extension LedgerRoutes {
             "/ledger/schools/{school}/leavers/top-ups", .topUpAtDesk, about: school, inputs: SettleLeaver.debt,
             again: { try await LeaversPage(for: $0, database, refused: .debt, errors: $1) }
         ) { try await settle.takeDebt($0) }
+        let writeOff = WriteOffForm(database: database, outbox: outbox)
+        book.page("/ledger/schools/{school}/leavers/{number}/write-off", .topUpAtDesk, about: school) {
+            try await WriteOffPage(for: $0, database)
+        }
+        book.form(
+            "/ledger/schools/{school}/leavers/{number}/write-off", .topUpAtDesk, about: school,
+            inputs: CorrectionPreview.inputs, again: { try await WriteOffPage(for: $0, database, errors: $1) }
+        ) { try await writeOff.answer($0) }
         book.page("/ledger/schools/{school}/year-change/line", .changeYear, about: school) { try await YearChangeLine(for: $0, database) }
         book.page("/ledger/export", .topUpAtDesk, about: .anySchool) { try await ExportPage(for: $0, database) }
         book.file("/ledger/schools/{school}/export.zip", .topUpAtDesk, about: school, holding: .schoolData, inputs: SchoolYear.input) {

@@ -25,12 +25,15 @@ extension LedgerRoutes {
         book.file("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool, holding: .noNames) { try await SettlementPage.sheet($0, database) }
     }
 
-    /// AC-12: whoever paid or sold asks, a tutor decides.
+    /// AC-12: whoever paid or sold asks; a tutor, an accountant or the director decides.
     private func addRefunds(to book: inout RouteBook) {
         let database = database
         let refunds = RefundForm(database: database, outbox: outbox)
         let query = AccountSearch.input.and(LatestRows.page).and(RefundsPage.decidedID)
         book.page("/ledger/refunds", .seeRefunds, about: .anySchool, inputs: query) { try await RefundsPage(for: $0, database) }
+        book.page("/ledger/refunds/waiting", .seeRefunds, about: .anySchool) {
+            try await WaitingRefunds(for: $0, database)
+        }
         book.page("/ledger/class-balances", .watchBalances, about: .anySchool) { try await ClassBalancesPage(for: $0, database) }
         book.page("/ledger/children/{child}/charges/{charge}/refund", .askRefund, about: .child(parameter: "child")) {
             try await RefundFormPage(for: $0, database)
@@ -47,7 +50,7 @@ extension LedgerRoutes {
             "/ledger/children/{child}/refunds/{refund}/refusal", .confirmRefund, about: .child(parameter: "child"),
             again: { try await RefundsPage(for: $0, database, wrong: $1) }
         ) { try await refunds.refuse($0) }
-        // No role reaches a pupil who has left: a tutor of the whole school decides about his requests.
+        // No role reaches a pupil who has left or moved: staff of the whole school decide about his requests.
         book.form(
             "/ledger/schools/{school}/refunds/{refund}/confirmation", .confirmRefund, about: .school(parameter: "school"),
             again: { try await RefundsPage(for: $0, database, wrong: $1) }

@@ -52,6 +52,7 @@ struct LedgerRoutes {
         book.kiosk("/ledger/kiosk") { try await KioskBalancePage(for: $0, $1, database) }
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)
+        PaymentRoutes(database: database, outbox: outbox).add(to: &book)
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
@@ -110,7 +111,8 @@ struct LedgerRoutes {
             "/ledger/schools/{school}/card-payments/{payment}/refunds", .topUpAtDesk, about: .school(parameter: "school"),
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await refunds.giveBack($0) }
-        book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationPage.lineCount) {
+        let query = ReconciliationPage.lineCount.and(PaymentForms.credited)
+        book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: query) {
             try await ReconciliationPage(for: $0, database)
         }
         ListDoor.registers.add(to: &book, database, outbox, pages)

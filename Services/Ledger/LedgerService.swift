@@ -79,6 +79,7 @@ import Web
             PublishBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishMealMonths(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ListBookedCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            TendRegisters(database: parts.database, logger: parts.logger),
             VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),
             WatchStandbys(database: parts.database, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
         ]

@@ -46,6 +46,11 @@ enum WhatIsKept {
             "payout_order", about: ["person_id"], merely: ["made_by"],
             hides: ["name", "inn", "account", "bank", "city", "bic", "correspondent"], isForGuardians: true,
             .kept("An order to pay stays by law as it was given.")),
+        // What a payer wrote is his own, and no part of the child's file. `TendRegisters` erases it by age.
+        KeptTable(
+            "statement_payment", about: ["person_id"], hides: ["payer", "purpose", "payer_digest", "purpose_digest"],
+            .blanked("payer = null, purpose = null, words_until = null, payer_digest = '', purpose_digest = ''")),
+        KeptTable("register_decision", about: [], merely: ["decided_by"], .kept(books)),
         KeptTable("funding", about: ["person_id"], .kept(books)),
         KeptTable("funding_month", about: [], where: ofContract, .kept(books)),
         KeptTable("funding_movement", about: [], where: ofContract, .kept(books)),

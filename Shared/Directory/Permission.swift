@@ -223,9 +223,9 @@ extension Permission {
     public static let keepMealCategories = Permission("keepMealCategories", wholeSchool: heads + [.accountant, .socialPedagogue])
     /// Who has a category by which document. It takes names, so it is not the accountant's (D-05).
     public static let giveMealCategories = Permission("giveMealCategories", wholeSchool: heads + [.socialPedagogue])
-    public static let seeRefunds = Permission("seeRefunds", wholeSchool: [.tutor, .cashier])
-    /// AC-12: a refund is made with the tutor's participation; one who has a class decides about his class.
-    public static let confirmRefund = Permission("confirmRefund", wholeSchool: [.tutor])
+    public static let seeRefunds = Permission("seeRefunds", wholeSchool: [.tutor, .cashier, .accountant, .director])
+    /// AC-12: somebody other than who asked confirms a refund. A tutor who has a class decides about his class.
+    public static let confirmRefund = Permission("confirmRefund", wholeSchool: [.tutor, .accountant, .director])
     /// AC-15: a tutor watches what the children he answers for have on their accounts; one who has a class, his class.
     public static let watchBalances = Permission("watchBalances", wholeSchool: [.tutor])
     /// ID-35: the school's catalogue of paid services.

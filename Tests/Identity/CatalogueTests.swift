@@ -102,7 +102,8 @@ import Web
             ])
         #expect(
             StaffSections.of([.director]) == [
-                "gradebook", "timetable", "substitutions", "class", "groups", "gate", "catalogue", "transfers", "arrivals", "staff", "meals",
+                "gradebook", "timetable", "substitutions", "class", "groups", "gate", "refunds", "catalogue", "transfers",
+                "arrivals", "staff", "meals",
                 "consents", "categories", "my-books", "visitors", "roll-call", "early-leave", "fire", "month", "orders", "school", "periods",
                 "reports", "year-change",
                 "export",

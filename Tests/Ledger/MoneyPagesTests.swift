@@ -126,7 +126,7 @@ import Web
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("можно вернуть только 30"))
             #expect(try await mother.post(form, ["amount": "30", "reason": ""]).body.contains("Коротко опишите, что случилось."))
             #expect(try await mother.post(form, ["id": UUID.v7().text, "amount": "30", "reason": "Не брала"]).status == .seeOther)
-            #expect(try await mother.get(form).body.contains("ждёт решения тьютора"))
+            #expect(try await mother.get(form).body.contains("ждёт решения школы"))
             #expect(try await mother.post("/ledger/children/\(school.timur.text)/charges/\(juice.chargeID.text)/refund", ["amount": "1", "reason": "x"]).status == .notFound)
 
             let cashier = try await cabinet.reader(cashier, sections: ["refunds"])

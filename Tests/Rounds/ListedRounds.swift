@@ -35,7 +35,7 @@ enum ListedRounds {
         ],
         "delete by age, with no rule of a school": [
             "DeleteOldLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",
-            "SweepWaitingCards", "TendBridge",
+            "SweepWaitingCards", "TendBridge", "TendRegisters",
         ],
         "pass stored rows on as they are, with no rule of a school": [
             "LettersOfBefore", "PublishStoredCertificates", "TypedCertificateRound",

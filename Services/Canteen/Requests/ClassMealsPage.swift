@@ -41,6 +41,8 @@ struct ClassMealsPage: Page {
     static let template = "requests/class"
     let title: String
     let section = "class-meals"
+    /// Whether the page counts the requests for a refund that wait for the reader: a tutor of one class begins here.
+    let showsRefunds: Bool
     let address: String
     let days: Pager
     let day: String
@@ -76,6 +78,7 @@ extension ClassMealsPage {
         let read = try await database.read { tx in try Reading(schoolClass, asked, visit, in: tx) }
         let places = read.places
         title = visit.tr("%@: meals", read.record.name.text)
+        showsRefunds = visit.sections.contains("refunds")
         address = Routes.address("/canteen/classes/{class}/meals", schoolClass)
         days = Pager.ofMenuDays(visit, read.day, read.neighbours)
         day = read.day.iso

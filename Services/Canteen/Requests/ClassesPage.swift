@@ -26,12 +26,15 @@ struct ClassesPage: Page {
     let hasClasses: Bool
     let isEmpty: Bool
     let nothing: StateBlock
+    /// Whether the page counts the requests for a refund that wait for the reader.
+    let showsRefunds: Bool
 }
 
 extension ClassesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { tx in try Reading(visit, in: tx) }
         title = visit.tr("Class meals")
+        showsRefunds = visit.sections.contains("refunds")
         days = Pager.ofMenuDays(visit, read.day, read.neighbours)
         let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
         let closes = read.rules.closing(of: read.day, in: read.zone, visit)

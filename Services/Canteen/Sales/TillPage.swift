@@ -408,7 +408,7 @@ struct TillForm {
         do {
             try await database.transaction { [outbox] in try undo.run(in: $0, outbox: outbox, at: visit.now) }
         } catch UndoSale.Refused.tooLate {
-            throw Problem(.conflict, "Only your last sale can be taken back, for ten minutes; later the tutor decides about a refund")
+            throw Problem(.conflict, "Only your last sale can be taken back, for ten minutes; later it takes a request for a refund")
         }
         return .page(try await TillPage(for: visit, database, card: "", paid: visit.tr("Taken back: the money returns to the account.")))
     }

@@ -4,7 +4,7 @@ import Postgres
 
 /// The accounts of organisations that a school's movements need.
 enum OrganisationAccount: String, CaseIterable {
-    case supplier, cashDesk, acquiring, terminal, bankRegister, payouts, municipality
+    case supplier, cashDesk, acquiring, terminal, bankRegister, payouts, municipality, writeOffs
 
     /// The id follows from the school's, so that opening the books twice opens them once.
     func id(of schoolID: UUID) -> UUID { .derived(from: schoolID, "ledger.\(rawValue)") }

@@ -40,7 +40,7 @@ struct TopUpAtDesk: Equatable {
             return account
         }
         // A leaver's family can still pay his debt.
-        guard account.isOpen || amount <= -account.balance else { throw TopUpRefused.accountClosed }
+        guard try transaction.takes(amount, on: account) else { throw TopUpRefused.accountClosed }
         // Taken before the question, so that a closing that is under way is waited for; the books ask once more themselves.
         try transaction.execute("select from school_books where school_id = \(account.schoolID) for share")
         guard try !transaction.isDeskDayClosed(account.today, of: account.schoolID) else { throw TopUpRefused.dayClosed }

@@ -9,12 +9,13 @@ import Tables
 struct ImportRegisterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import-register", abstract: "Bring in a partner's daily register; the accountant sees what differs.",
-        discussion: "CSV in UTF-8 or windows-1251 with a header: txn_id,date,account,sum; or a bank's statement in 1CClientBankExchange. What was known of its days is replaced. A damaged file changes nothing.")
+        discussion: "CSV in UTF-8 or windows-1251 with a header: txn_id,date,account,sum; or a bank's statement in 1CClientBankExchange. A register replaces what was known of its days; a statement adds to it. A damaged file changes nothing.")
 
     @Argument(help: "The partner's short name.") var partner: String
     @Argument(help: "The register.", completion: .file()) var file: String
     @Option(help: "A day that it speaks of though nothing was paid on it, as 2026-11-20.") var day: [String] = []
     @Flag(help: "Put payments that never came by themselves on their accounts, as of banks that send registers only.") var credit = false
+    @Option(help: "Name of the school whose accountant gets the payments with unclear accounts.") var school: String?
     @OptionGroup var options: ServiceOptions
 
     func run() async throws {
@@ -32,14 +33,23 @@ struct ImportRegisterCommand: AsyncParsableCommand {
             guard let partner = try await parts.database.read({ try $0.partners().first { $0.name == partner } }) else {
                 throw ValidationError("no partner is called «\(partner)».")
             }
-            try await parts.database.transaction { try register.bring(of: partner, file: name, days: days, in: $0, at: Date()) }
+            let bringer = RegisterBringer(school: try await school == nil ? nil : chosenSchool(school, parts.database))
+            let unplaced = try await parts.database.transaction { tx -> Int? in
+                try register.bring(of: partner, file: name, days: days, by: bringer, in: tx, at: Date())
+                return try tx.first(
+                    "select count(*) from register_line where partner_id = \(partner.id) and school_id is null", as: Int.self)
+            }
+            if let unplaced, unplaced > 0 {
+                print("\(unplaced) payments belong to no known school: run it again with --school.")
+            }
             guard credit else { return 0 }
             let waiting = try await parts.database.read { try $0.creditableByRegister(of: partner) }
+            var count = 0
             for line in waiting {
                 let put = CreditByRegister(partner: partner.name, number: line.number, schoolID: line.schoolID)
-                _ = try await parts.database.transaction { try put.run(in: $0, parts.outbox, at: Date()) }
+                if try await put.runUnlessRefused(in: parts.database, parts.outbox, at: Date()) { count += 1 }
             }
-            return waiting.count
+            return count
         }
         for line in register.account.lines { print(line) }
         if credit { print("\(credited) payments were put on their accounts by the register.") }

@@ -11,7 +11,7 @@ struct Leaver: Sendable, Equatable {
     let number: String
     let pupilCode: String
     let balance: Money
-    /// Unpaid months of contracts of supplementary education, which a closed account does not pay.
+    /// Unpaid months of contracts of supplementary education, which wait for money.
     let owed: Money
     /// Whether the family has a pending request for a payout.
     let isAsked: Bool

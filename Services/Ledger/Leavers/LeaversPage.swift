@@ -38,6 +38,8 @@ struct LeaversPage: Page {
         let payout: Way?
         let transfer: Way?
         let debt: Way?
+        /// The page that writes the debt off; nil where the school can write nothing off.
+        var writeOff: String?
     }
 
     /// Which form has come back with errors.
@@ -62,6 +64,8 @@ extension LeaversPage {
         let leavers: [Leaver]
         let totals: LeaverTotals
         let account: Account?
+        let debt: Money
+        let mayWriteOff: Bool
         let siblings: [(account: Account, className: ClassName?)]
     }
 
@@ -76,9 +80,16 @@ extension LeaversPage {
             var siblings: [Account] = []
             if let account, account.available > .zero { siblings = try Leaver.siblings(of: account, at: visit.now, in: tx) }
             let children = try Directory.children(siblings.map(\.personID), in: tx)
+            var debt: Money = .zero
+            var writable: Money = .zero
+            if let account {
+                debt = try tx.debt(of: account)
+                writable = try WriteOff(of: account, in: tx).total
+            }
             return try Reading(
                 leavers: Leaver.all(of: schools, with: account?.personID, in: tx), totals: LeaverTotals(of: schools, in: tx),
-                account: account, siblings: siblings.map { one in (one, children.first { $0.id == one.personID }?.className) })
+                account: account, debt: debt, mayWriteOff: writable > .zero,
+                siblings: siblings.map { one in (one, children.first { $0.id == one.personID }?.className) })
         }
         title = visit.tr("Money of pupils who have left")
         totals = read.totals
@@ -92,7 +103,11 @@ extension LeaversPage {
             return
         }
         visit.looks(at: account.personID)
-        let shown = Chosen(leaver, account, read.siblings, sent, refused, visit)
+        var shown = Chosen(leaver, account, owing: read.debt, read.siblings, sent, refused, visit)
+        if read.mayWriteOff {
+            shown.writeOff = Routes.address(
+                "/ledger/schools/{school}/leavers/{number}/write-off", account.schoolID, account.number)
+        }
         chosen = shown
         // The account may have changed so that the refused form is offered no more.
         let isFormShown = [shown.payout, shown.transfer, shown.debt].contains { $0?.isOpen == true }
@@ -142,8 +157,8 @@ extension LeaversPage.Row {
 
 extension LeaversPage.Chosen {
     fileprivate init(
-        _ leaver: Leaver, _ account: Account, _ siblings: [(account: Account, className: ClassName?)], _ sent: FormRenderer,
-        _ refused: LeaversPage.Refused?, _ visit: Visit
+        _ leaver: Leaver, _ account: Account, owing: Money, _ siblings: [(account: Account, className: ClassName?)],
+        _ sent: FormRenderer, _ refused: LeaversPage.Refused?, _ visit: Visit
     ) {
         func way(_ kind: LeaversPage.Refused, _ address: String, _ fields: (FormRenderer) -> [Field]) -> LeaversPage.Way {
             let form = kind == refused ? sent : FormRenderer(for: visit, typed: nil)
@@ -173,12 +188,12 @@ extension LeaversPage.Chosen {
             [form.field(moving.to, receivers.first?.value, among: receivers), form.field(moving.amount, free, id: "transfer-amount")]
         }
         let debt = way(.debt, Routes.address("/ledger/schools/{school}/leavers/top-ups", school)) { form in
-            [form.field(taking.amount, -account.balance), form.field(taking.receipt)]
+            [form.field(taking.amount, owing), form.field(taking.receipt)]
         }
         self.init(
             account: LeaversPage.Row(leaver, visit), code: account.number,
             held: account.held > .zero ? visit.tr("Held, and cannot be given away: %@.", visit.money(account.held)) : nil,
             payout: free > .zero && !leaver.isAsked ? payout : nil, transfer: free > .zero && !receivers.isEmpty ? transfer : nil,
-            debt: account.balance < .zero ? debt : nil)
+            debt: owing > .zero ? debt : nil)
     }
 }

@@ -92,6 +92,7 @@ struct SettleLeaver {
             return try await settle(visit, reader) { [outbox] account, id, tx in
                 _ = try TopUpAtDesk(id: id, child: account.personID, amount: amount, receipt: receipt, by: visit.viewer.personID)
                     .run(in: tx, outbox, at: visit.now)
+                try tx.payMonths(ofLeaver: account, outbox, at: visit.now)
             }
         } catch let refusal as TopUpRefused {
             switch refusal {

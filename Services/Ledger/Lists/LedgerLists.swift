@@ -31,6 +31,10 @@ enum LedgerLists {
         ])
     /// The column that tells a bank statement's rows from a settlement file's, also once stored for a preview.
     static let statementNumberKey = "statement_number"
+    /// The columns that only a bank statement's rows have. A settlement file's own column of payers is not read.
+    static let statementDayKey: String = "statement_dated"
+    static let statementPayerKey: String = "statement_payer"
+    static let statementPurposeKey: String = "statement_purpose"
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
     static let register = TableKind(
         "register",
@@ -40,6 +44,9 @@ enum LedgerLists {
             .init("date", "дата", "дата платежа", "дата операции", value: .line, isRequired: true),
             .init("account", "лицевой счёт", "л/с", "номер лицевого счёта", value: .number, isRequired: true),
             .init("sum", "сумма", "сумма платежа", "сумма, руб.", value: .decimal, isRequired: true),
+            .init(statementDayKey, "составлен по выписке", value: .line),
+            .init(statementPayerKey, "кто платил по выписке", value: .line),
+            .init(statementPurposeKey, "за что по выписке", value: .line),
         ])
 }
 

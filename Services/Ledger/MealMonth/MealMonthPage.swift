@@ -123,7 +123,7 @@ extension MealMonthPage {
         waitingRefunds =
             read.closed != nil || read.waitingRefunds == 0
             ? nil
-            : visit.trn(read.waitingRefunds, "%d request for a refund waits for the tutor", "%d requests for a refund wait for the tutor")
+            : visit.trn(read.waitingRefunds, "%d request for a refund waits for a decision", "%d requests for a refund wait for a decision")
         (signers, isSigned) = (read.signers, read.signers.isComplete)
         let inputs = MealMonthForms.signing
         let isEditable = read.mayClose && read.closed == nil

@@ -49,7 +49,7 @@ struct ChargeDue {
         let (amount, what) = (owed.amount, owed.what)
         let attempt = owed.attempts + 1
         let charge = UUID.derived(from: due, "attempt.\(attempt)")
-        let isEnough = account.isOpen && amount <= account.available
+        let isEnough = amount <= account.available
         let reason: DeclineReason = account.isOpen ? .notEnoughMoney : .accountClosed
         if !isEnough, owed.attempts > 0, !notesRefusal { return .noMoney(account.available) }
         // The settlement of the school that has the account must show where its money went.

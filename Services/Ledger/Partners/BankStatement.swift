@@ -4,8 +4,9 @@ import Tables
 
 /// A bank's statement in the format 1CClientBankExchange (EX-8), as the rows of a register (EX-9).
 ///
-/// Only incoming payments become rows. One whose purpose names no single account gets none, so it waits among the differences.
-/// Nothing of the payers is kept (D-05).
+/// Only incoming payments become rows. One whose purpose names no single account gets none,
+/// so it waits for the accountant.
+/// Of a payer only the name is read.
 struct BankStatement {
     private struct Document {
         let line: Int
@@ -17,7 +18,10 @@ struct BankStatement {
         func accounts(of side: String) -> Set<String> { Set([self[side + "Счет"], self[side + "РасчСчет"]]).subtracting([""]) }
     }
 
-    private static let read: Set = ["Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "РасчСчет", totalKey]
+    private static let read: Set = [
+        "Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "Плательщик", "Плательщик1",
+        "РасчСчет", totalKey,
+    ]
     private static let totalKey = "ВсегоПоступило"
 
     private var documents: [Document] = []
@@ -46,8 +50,12 @@ struct BankStatement {
         statement.account.skip(
             Sentence("Fields %@", statement.otherKeys.sorted().prefix(60).joined(separator: ", ")),
             cells: statement.otherKeys.isEmpty ? [] : ["…"],
-            why: Sentence("A register keeps only the number, day, account and sum of a payment."))
-        let header = Sheet.Row(number: 1, cells: ["Номер документа в выписке", "Дата", "Лицевой счёт", "Сумма"])
+            why: Sentence("Of a payment only the number, day, sum, payer and purpose are read."))
+        let titles: [String] = [
+            "Номер документа в выписке", "Дата", "Лицевой счёт", "Сумма", "Составлен по выписке",
+            "Кто платил по выписке", "За что по выписке",
+        ]
+        let header = Sheet.Row(number: 1, cells: titles)
         return TableFile(file, rows: [header] + rows, leftOut: statement.account)
     }
 
@@ -116,7 +124,8 @@ struct BankStatement {
             return nil
         }
         let lines = (1...6).map { document["НазначениеПлатежа\($0)"] }.joined(separator: " ")
-        var named = Self.account(in: document["НазначениеПлатежа"].isEmpty ? lines : document["НазначениеПлатежа"])
+        let purpose: String = document["НазначениеПлатежа"].isEmpty ? lines : document["НазначениеПлатежа"]
+        var named = Self.account(in: purpose)
         let isIncoming = isToUs || !document["ДатаПоступило"].isEmpty && document["ДатаСписано"].isEmpty
         if named == nil {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, waits: its purpose names no single account.", all: place.values))
@@ -130,7 +139,10 @@ struct BankStatement {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: each one counts.", all: place.values))
         }
         let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
-        return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum])
+        let name: String = document["Плательщик1"].isEmpty ? document["Плательщик"] : document["Плательщик1"]
+        let dated: String = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
+        let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose)]
+        return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)
     }
 
     /// The one account number in the purpose of a payment: ten digits that are not called a tax number, a phone or a contract.

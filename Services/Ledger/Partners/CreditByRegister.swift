@@ -10,21 +10,55 @@ struct CreditByRegister {
     let number: String
     let schoolID: UUID
 
-    /// - Throws: ``PartnerRefusal``; `paymentNotFound` when no such line waits at the school.
+    /// - Throws: ``PartnerRefusal``; `paymentNotFound` when no such line with an account of the school's waits there,
+    ///   and `DecidePayment.Refusal` when somebody has decided otherwise about it.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> PartnerAnswer.Credited {
-        guard let partner = try transaction.partners().first(where: { $0.name == partner }),
-            let (day, account, amount) = try transaction.first(
-                """
-                select l.day, l.account_number, l.amount
-                from register_line l join meals_account m on m.number = l.account_number
-                where l.partner_id = \(partner.id) and l.number = \(number) and m.school_id = \(schoolID)
-                """, as: Day.self, String.self, Money.self)
+        try transaction.lockRegisters()
+        guard let payment = try ListedPayment.one(number, of: partner, at: schoolID, in: transaction),
+            try transaction.payable([payment.account], at: schoolID).contains(payment.account)
         else { throw PartnerRefusal.paymentNotFound }
+        guard payment.outcome == nil || payment.paidAccount == payment.account else {
+            throw DecidePayment.Refusal.settledAlready
+        }
+        return try transaction.credit(payment, to: payment.account, isDecided: false, outbox, at: now)
+    }
+
+    /// Credits one of many. One that was settled meanwhile is passed over, and one that cannot be credited waits on.
+    ///
+    /// - Returns: whether this call has credited it.
+    func runUnlessRefused(in database: Database, _ outbox: Outbox, at now: Date) async throws -> Bool {
+        do {
+            return try await !database.transaction { try run(in: $0, outbox, at: now) }.isRepeat
+        } catch where error is PartnerRefusal || error is DecidePayment.Refusal {
+            return false
+        }
+    }
+}
+
+extension Transaction {
+    /// Posts a listed payment under its partner and number. Its payer's words go at once,
+    /// unless a person has decided by them.
+    func credit(
+        _ payment: ListedPayment, to account: String, isDecided: Bool, _ outbox: Outbox, at now: Date
+    ) throws -> PartnerAnswer.Credited {
+        guard let partner = try anyPartner(named: payment.partnerName) else { throw PartnerRefusal.paymentNotFound }
         // The money is there already, however little or much it is.
-        return try TakePartnerPayment(
-            partner: partner.taking(atLeast: Money(kopecks: 1), atMost: amount),
-            payment: PartnerPay(number: number, account: account, amount: amount, dated: day.description, day: day)
-        ).run(in: transaction, outbox, at: now)
+        let credited = try TakePartnerPayment(
+            partner: partner.taking(atLeast: Money(kopecks: 1), atMost: payment.amount),
+            payment: PartnerPay(
+                number: payment.number, account: account, amount: payment.amount,
+                dated: payment.day.description, day: payment.day),
+            isDecided: isDecided
+        ).run(in: self, outbox, at: now)
+        guard !credited.isRepeat else { return credited }
+        let erasing: SQL = isDecided ? "" : ", payer = null, purpose = null, words_until = null"
+        try execute(
+            """
+            update statement_payment
+            set person_id = (select person_id from meals_account where number = \(account)) \(erasing)
+            where partner_id = \(partner.id) and number = \(payment.number)
+            """)
+        return credited
     }
 }
 
@@ -50,7 +84,8 @@ extension RegisterDay: Record {
 }
 
 extension Transaction {
-    /// The latest days of registers, newest first, both sides counted for these schools' accounts and those that nobody has.
+    /// The latest days of registers, newest first, both sides counted for these schools;
+    /// what they have set aside counts on neither.
     func registerDays(schools: [UUID]) throws -> [RegisterDay] {
         try records(
             """
@@ -61,45 +96,57 @@ extension Transaction {
             cross join lateral (
                 select coalesce(sum(p.amount), 0)::bigint as sum, count(*) as count
                 from partner_payment p join meals_account m on m.id = p.account_id
-                where p.partner_id = d.partner_id and p.partner_day = d.day and m.school_id = any(\(schools))
+                left join register_line l on l.partner_id = p.partner_id and l.number = p.number
+                where p.partner_id = d.partner_id and p.partner_day = d.day
+                    and coalesce(l.school_id, m.school_id) = any(\(schools))
                     and not exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number)
             ) ours
             cross join lateral (
                 select coalesce(sum(l.amount), 0)::bigint as sum, count(*) as count
-                from register_line l left join meals_account m on m.number = l.account_number
-                where l.partner_id = d.partner_id and l.day = d.day and (m.school_id is null or m.school_id = any(\(schools)))
+                from register_line l
+                where l.partner_id = d.partner_id and l.day = d.day and l.school_id = any(\(schools)) and not exists (
+                    select from register_decision a
+                    where (a.partner_id, a.number, a.day, a.amount) = (l.partner_id, l.number, l.day, l.amount)
+                        and a.outcome <> 'assigned')
             ) theirs
+            where partner.school_id is null or partner.school_id = any(\(schools))
             order by d.day desc, partner.name limit 31
             """, as: RegisterDay.self)
     }
 
-    /// Payments of registers that never came and whose account is open, of all schools.
+    /// Payments of registers that never came, name an account and are not set aside, of all schools.
     func creditableByRegister(of partner: Partner) throws -> [(number: String, schoolID: UUID)] {
         try records(
             """
-            select l.number, m.school_id
-            from register_line l join meals_account m on m.number = l.account_number and m.is_open
+            select l.number, l.school_id
+            from register_line l join meals_account m on m.number = l.account_number
+            \(ListedPayment.decision)
             left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
-            where l.partner_id = \(partner.id) and p.number is null order by l.day, l.number
+            where l.partner_id = \(partner.id) and p.number is null and d.number is null and l.school_id is not null
+            order by l.day, l.number
             """
         ) { row in
             try (number: row["number"], schoolID: row["school_id"])
         }
     }
 
-    /// Whether lines of other schools' accounts stand in a register, or in what it would replace.
+    /// Whether a register names pupils who were never at these schools, or would replace another school's lines.
+    ///
+    /// A statement replaces nothing, and its payment for such a pupil waits like any unclear one.
     func speaksOfOthers(_ register: PartnerRegister, of partner: Partner, days: [Day], than schools: [UUID]) throws -> Bool {
-        // Payers number their own documents: only the numbers under which the lines would be kept can replace anything.
+        guard !register.isStatement else { return false }
+        try lockRegisters()
         let lines = try register.numbered(of: partner, replacing: days, in: self)
+        let reached = try RegisterBringer(desks: schools).owners(of: lines.map(\.account), in: self)
         return try first(
             """
-            select true from meals_account m
-            where m.school_id <> all(\(schools)) and (
-                m.number = any(\(lines.map(\.account)))
-                or m.number in (
-                    select l.account_number from register_line l
-                    where l.partner_id = \(partner.id) and (l.day = any(\(days)) or l.number = any(\(lines.map(\.number))))))
-            limit 1
+            select exists (
+                    select from meals_account where number = any(\(lines.map(\.account).filter { reached[$0] == nil })))
+                or exists (
+                    select from register_line l left join meals_account m on m.number = l.account_number
+                    where l.partner_id = \(partner.id)
+                        and (l.day = any(\(days)) or l.number = any(\(lines.map(\.number))))
+                        and coalesce(l.school_id, m.school_id) <> all(\(schools)))
             """, as: Bool.self) ?? false
     }
 }

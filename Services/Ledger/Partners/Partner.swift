@@ -111,8 +111,11 @@ extension Partner {
 }
 
 extension Transaction {
-    /// All partners in the order of their names, the revoked too.
-    func partners() throws -> [Partner] { try partners("true") }
+    /// All partners that the operator has set up, in the order of their names, the revoked too.
+    func partners() throws -> [Partner] { try partners("school_id is null") }
+
+    /// The partner of a name, also a revoked one or a school's own bank.
+    func anyPartner(named name: String) throws -> Partner? { try partners("name = \(name)").first }
 
     /// The partner of a name who has not been revoked.
     func partner(named name: String) throws -> Partner? {

@@ -61,7 +61,9 @@ struct PartnerDoor {
                 guard let account = try await database.read({ try $0.accounts(.code(number), at: now).first }) else {
                     return .refused(.accountNotFound)
                 }
-                return account.isOpen ? .open(balance: partner.tellsBalance ? account.balance : nil) : .refused(.accountClosed)
+                let takesMoney = try await database.read { try $0.takes(Money(kopecks: 1), on: account) }
+                return takesMoney
+                    ? .open(balance: partner.tellsBalance ? account.balance : nil) : .refused(.accountClosed)
             case .pay(let payment):
                 let take = TakePartnerPayment(partner: partner, payment: payment)
                 return .credited(try await database.transaction { [outbox] in try take.run(in: $0, outbox, at: now) })

@@ -11,6 +11,9 @@ struct PartnerRegister: Equatable, Sendable {
         let day: Day
         let account: String
         let amount: Money
+        /// The day of the payer's document, and what it says; only a bank's statement has them.
+        var dated: Day?
+        var words = PayerWords()
     }
 
     /// What cannot be read; 0 is the register as a whole.
@@ -115,7 +118,14 @@ struct PartnerRegister: Equatable, Sendable {
             if LostZeros.account(row["account"]) != row["account"] {
                 account.guess(Sentence("Account numbers of fewer than ten digits get zeros in front."))
             }
-            lines.append(Line(number: number, day: day, account: LostZeros.account(row["account"]), amount: amount))
+            var line = Line(number: number, day: day, account: LostZeros.account(row["account"]), amount: amount)
+            if isStatement {
+                line.dated = Self.day(row[LedgerLists.statementDayKey])
+                line.words = PayerWords(
+                    payer: PayerWords.text(ofCell: row[LedgerLists.statementPayerKey]),
+                    purpose: PayerWords.text(ofCell: row[LedgerLists.statementPurposeKey]))
+            }
+            lines.append(line)
         }
         self.lines = lines
         self.faults = faults
@@ -130,10 +140,32 @@ struct PartnerRegister: Equatable, Sendable {
         return PartnerWords.date(String(first), .plain)
     }
 
-    /// Puts the register in the place of what was known of its days.
+    /// Puts a register in the place of what was known of its days; a bank's statement adds to that.
     ///
     /// - Parameter days: days that it speaks of though no line of it does.
-    func bring(of partner: Partner, file: String, days more: [Day] = [], in transaction: borrowing Transaction, at now: Date) throws {
+    /// - Returns: how many payments of a statement were not known before; 0 for a register.
+    @discardableResult
+    func bring(
+        of partner: Partner, file: String, days: [Day] = [], by bringer: RegisterBringer = RegisterBringer(),
+        in transaction: borrowing Transaction, at now: Date
+    ) throws -> Int {
+        try transaction.lockRegisters()
+        var added: Int = 0
+        if isStatement {
+            added = try AddStatement(lines: lines, partner: partner, file: file, bringer: bringer)
+                .run(in: transaction, at: now)
+        } else {
+            try replace(of: partner, file: file, days: days, by: bringer, in: transaction, at: now)
+        }
+        if bringer.school == nil { try TendRegisters.placeLines(in: transaction) }
+        return added
+    }
+
+    private func replace(
+        of partner: Partner, file: String, days more: [Day], by bringer: RegisterBringer,
+        in transaction: borrowing Transaction, at now: Date
+    ) throws {
+        let owners: [String: UUID] = try bringer.owners(of: self.lines.map(\.account), in: transaction)
         let days = Array(Set(lines.map(\.day) + more))
         let lines = try numbered(of: partner, replacing: days, in: transaction)
         try transaction.execute("delete from register_day where partner_id = \(partner.id) and day = any(\(days))")
@@ -144,12 +176,15 @@ struct PartnerRegister: Equatable, Sendable {
             """)
         try transaction.execute(
             """
-            insert into register_line (partner_id, day, number, account_number, amount)
-            select \(partner.id), day, number, account, amount
+            insert into register_line (partner_id, day, number, account_number, amount, school_id)
+            select \(partner.id), day, new.number, account, amount, coalesce(own.school_id, \(bringer.school)::uuid)
             from unnest(\(lines.map(\.day)), \(lines.map(\.number)), \(lines.map(\.account)), \(lines.map(\.amount)))
                 as new(day, number, account, amount)
+            left join unnest(\(owners.map(\.key)), \(owners.map(\.value))) as own(number, school_id)
+                on own.number = new.account
             on conflict (partner_id, number) do update
-            set day = excluded.day, account_number = excluded.account_number, amount = excluded.amount
+            set day = excluded.day, account_number = excluded.account_number, amount = excluded.amount,
+                school_id = excluded.school_id
             """)
     }
 }
@@ -161,10 +196,6 @@ struct RegisterDifference: Equatable, Sendable {
     let name: String
     let number: String
     let day: Day
-    /// The school of the account; nil when nobody has it.
-    let schoolID: UUID?
-    /// Whether the account can be paid.
-    let isOpen: Bool
     /// Whether it came and was taken back by the partner.
     let isCancelled: Bool
     /// What we have; nil when we never saw it.
@@ -176,7 +207,7 @@ struct RegisterDifference: Equatable, Sendable {
 }
 
 extension Transaction {
-    /// Differences of all days whose register is here, newest first; of these schools, and of accounts that nobody has.
+    /// Differences of all days whose register is here, newest first: of these schools' accounts and lines.
     func registerDifferences(schools: [UUID]) throws -> [RegisterDifference] {
         try records(
             """
@@ -189,31 +220,33 @@ extension Transaction {
                 where l.number is null and c.number is null
             ), differing as (
                 select l.partner_id, l.number, l.day, p.amount as our_amount, p.account_number as our_account, l.amount,
-                    l.account_number
+                    l.account_number, l.school_id
                 from register_line l
                 left join (
                     select p.* from partner_payment p
                     left join partner_cancel c on c.partner_id = p.partner_id and c.number = p.number
                     where c.number is null
                 ) p on p.partner_id = l.partner_id and p.number = l.number
+                \(ListedPayment.decision)
                 where (p.amount, p.account_number) is distinct from (l.amount, l.account_number)
+                    and (d.number is null or d.outcome <> 'assigned' and p.number is not null)
                 union all
-                select o.partner_id, o.number, o.partner_day, o.amount, o.account_number, null, null from ours o
+                select o.partner_id, o.number, o.partner_day, o.amount, o.account_number, null, null, null from ours o
             )
-            select partner.title, partner.name, d.number, d.day, m.school_id, coalesce(m.is_open, false) as is_open,
+            select partner.title, partner.name, d.number, d.day,
                 exists (select from partner_cancel c where c.partner_id = d.partner_id and c.number = d.number) as is_cancelled,
                 d.our_amount, d.our_account, d.amount, d.account_number
             from differing d
             join partner on partner.id = d.partner_id
-            left join meals_account m on m.number = coalesce(d.our_account, d.account_number)
-            where m.school_id is null or m.school_id = any(\(schools))
+            left join meals_account m on m.number = d.our_account
+            where coalesce(m.school_id, d.school_id) = any(\(schools))
             order by d.day desc, partner.name, d.number
             limit 500
             """
         ) { row in
             try RegisterDifference(
-                partner: row["title"], name: row["name"], number: row["number"], day: row["day"], schoolID: row["school_id"],
-                isOpen: row["is_open"], isCancelled: row["is_cancelled"], ours: row["our_amount"], ourAccount: row["our_account"],
+                partner: row["title"], name: row["name"], number: row["number"], day: row["day"],
+                isCancelled: row["is_cancelled"], ours: row["our_amount"], ourAccount: row["our_account"],
                 theirs: row["amount"], theirAccount: row["account_number"])
         }
     }

@@ -74,7 +74,8 @@ struct ReconciliationForm: Sendable {
             let all = Array(Set(register.lines.map(\.day) + days))
             if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return nil }
             if let table, let school = schools.first { return try ListDoor.registers.keep(table, school, about: partner.name, for: visit, in: tx) }
-            try register.bring(of: partner, file: fileName, days: days, in: tx, at: visit.now)
+            let bringer = RegisterBringer(school: schools.first, desks: schools)
+            try register.bring(of: partner, file: fileName, days: days, by: bringer, in: tx, at: visit.now)
             if let school = schools.first { try Self.keep(register.account, of: fileName, school, visit, in: tx) }
             return Routes.address("/ledger/desk/registers", query: ["lines": register.lines.count])
         }
@@ -99,6 +100,8 @@ struct ReconciliationForm: Sendable {
         let put = CreditByRegister(partner: partner, number: number, schoolID: school)
         do {
             _ = try await database.transaction { [outbox] in try put.run(in: $0, outbox, at: visit.now) }
+        } catch is DecidePayment.Refusal {
+            throw FieldErrors([Self.notCredited: visit.tr("This payment is settled already. Nothing was changed.")])
         } catch let refusal as PartnerRefusal {
             let reason =
                 switch refusal {
@@ -110,13 +113,5 @@ struct ReconciliationForm: Sendable {
             throw FieldErrors([Self.notCredited: reason])
         }
         return .seeOther("/ledger/desk/registers")
-    }
-}
-
-extension RegisterDifference {
-    /// Where it is put on its account; nil where that is not for us to decide.
-    var creditPath: String? {
-        guard ours == nil, !isCancelled, isOpen, let schoolID else { return nil }
-        return Routes.address("/ledger/schools/{school}/registers/{number}/credit", schoolID, number)
     }
 }

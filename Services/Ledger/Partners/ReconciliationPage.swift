@@ -8,7 +8,7 @@ import Web
 
 /// What terminals and banks say they brought beside what came (AC-03): an accountant sees every difference.
 ///
-/// Account numbers only (D-05).
+/// Pupils are known by account numbers only (D-05); a payment that waits has what its payer wrote.
 struct ReconciliationPage: Page {
     struct Partners: Encodable, Sendable, Equatable {
         let title: String
@@ -78,6 +78,9 @@ struct ReconciliationPage: Page {
     let isTyped: Bool
     let lines: [Line]
     let hasLines: Bool
+    /// Those of `lines` that are in no queue: only the partner can end them.
+    let mismatches: [Line]
+    let queues: [PaymentQueueView]
     let conflicts: [Conflict]
     let hasConflicts: Bool
 }
@@ -90,6 +93,7 @@ extension ReconciliationPage {
         let days: [RegisterDay]
         let school: UUID?
         let account: CellAccount?
+        let queues: [PaymentQueueView]
     }
 
     /// How many payments the register has that was just brought in.
@@ -102,7 +106,7 @@ extension ReconciliationPage {
             let partners = try tx.records(
                 """
                 select p.title, (select max(d.day) from register_day d where d.partner_id = p.id) as latest_day, p.name
-                from partner p order by p.name
+                from partner p where p.school_id is null order by p.name
                 """
             ) { row in
                 try (title: row["title", as: String.self], latestDay: row["latest_day", as: Day?.self], name: row["name", as: String.self])
@@ -112,7 +116,9 @@ extension ReconciliationPage {
                 select p.title, c.number, c.account_number, c.amount, c.times
                 from partner_conflict c join partner p on p.id = c.partner_id
                 left join meals_account m on m.number = c.account_number
-                where m.school_id is null or m.school_id = any(\(schools))
+                where coalesce(m.school_id, (
+                    select own.school_id from partner_payment paid join meals_account own on own.id = paid.account_id
+                    where paid.partner_id = c.partner_id and paid.number = c.number)) = any(\(schools))
                 order by c.last_seen_at desc limit 100
                 """
             ) { row in
@@ -126,9 +132,11 @@ extension ReconciliationPage {
             }
             return try Reading(
                 partners: partners, lines: tx.registerDifferences(schools: schools), conflicts: conflicts,
-                days: tx.registerDays(schools: schools), school: schools.first, account: account)
+                days: tx.registerDays(schools: schools), school: schools.first, account: account,
+                queues: PaymentQueueView.all(of: schools, visit, in: tx))
         }
         let (partners, lines, conflicts, days) = (read.partners, read.lines, read.conflicts, read.days)
+        let shown = lines.map { Line($0, ready: read.queues.flatMap(\.ready), visit) }
         self.init(
             title: visit.tr("Registers of terminals and banks"),
             partners: partners.map { partner in
@@ -147,10 +155,11 @@ extension ReconciliationPage {
             hasDays: !days.isEmpty,
             done: visit.query(Self.lineCount).map {
                 visit.trn($0, "The register of one payment is in.", "The register of %d payments is in.")
-            },
+            } ?? visit.query(PaymentForms.credited).map { visit.tr("Payments credited: %@.", $0) },
             unused: read.account.map { AccountView($0, visit) }, wrong: wrong[ReconciliationForm.notCredited], form: Form(partners.map { ($0.name, $0.title) }, form),
             bring: read.school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty,
-            lines: lines.map { Line($0, visit) }, hasLines: !lines.isEmpty,
+            lines: shown, hasLines: !lines.isEmpty, mismatches: shown.filter { $0.kind != "onlyTheirs" },
+            queues: read.queues,
             conflicts: conflicts, hasConflicts: !conflicts.isEmpty)
     }
 }
@@ -167,7 +176,7 @@ extension ReconciliationPage.Form {
 }
 
 extension ReconciliationPage.Line {
-    fileprivate init(_ difference: RegisterDifference, _ visit: Visit) {
+    fileprivate init(_ difference: RegisterDifference, ready: [PaymentRow], _ visit: Visit) {
         let (kind, words) =
             switch (difference.ours, difference.theirs) {
             case (_, nil): ("onlyOurs", visit.tr("only with us"))
@@ -182,6 +191,8 @@ extension ReconciliationPage.Line {
             partner: difference.partner, number: difference.number, day: difference.day, dayText: visit.date(difference.day), kind: kind,
             words: words, account: accounts.first == accounts.last ? (accounts.first ?? "").spacedNumber : accounts.map(\.spacedNumber).joined(separator: " ≠ "),
             ours: difference.ours, oursText: difference.ours.map(visit.plain) ?? "—", theirs: difference.theirs,
-            theirsText: difference.theirs.map(visit.plain) ?? "—", creditPath: difference.creditPath, partnerName: difference.name)
+            theirsText: difference.theirs.map(visit.plain) ?? "—",
+            creditPath: ready.first { $0.number == difference.number && $0.partnerName == difference.name }?.creditPath,
+            partnerName: difference.name)
     }
 }

@@ -7,31 +7,37 @@ import Tables
 import Web
 
 extension ListDoor {
-    /// The import endpoint for settlement files of banks and terminals.
-    /// The payers' names in them are not stored (D-05).
+    /// The import endpoint for settlement files of banks and terminals, whose columns of payers are not stored (D-05),
+    /// and for banks' statements.
     static let registers = ListDoor(
         "/ledger/schools/{school}/register-lists", .topUpAtDesk,
         from: [Home("desk", "Registers of terminals and banks", "/ledger/desk/registers")],
         .init(
             title: "Load a register", field: "The register's file",
             hint:
-                "Number, day, account and sum of each payment, or a bank's statement for 1C. It replaces what was known of its days, and is loaded whole or not at all."
+                "Number, day, account and sum of each payment, or a bank's statement for 1C. A register replaces what was known of its days; a statement adds to it."
         ),
         about: About("Whose register", nothing: "No terminal and no bank brings money here.") { _, tx in
-            try tx.partners().map { Choice($0.name, $0.title) }
+            try [Choice(SchoolBank.choice, SchoolBank.title)] + tx.partners().map { Choice($0.name, $0.title) }
         }, kind: LedgerLists.register, reading: Reading(keepsOnlyKnown: true) { try BankStatement.table(of: $0) },
         example: [("Номер платежа", "100234"), ("Дата", "14.05.2026"), ("Лицевой счёт", "0270000001"), ("Сумма", "1250,00")]
     ) { table, context, tx, _ in
-        guard let partner = try tx.partners().first(where: { $0.name == context.about }) else { throw Problem.notFound }
+        try tx.lockRegisters()
+        let isOwnBank: Bool = context.about == SchoolBank.choice
+        let chosen: Partner? =
+            try isOwnBank
+            ? SchoolBank.open(context.school, in: tx, at: context.now)
+            : tx.partners().first { $0.name == context.about }
+        guard let partner = chosen else { throw Problem.notFound }
+        let schools: [UUID] = try tx.deskSchools(of: context.viewer)
+        let bringer = RegisterBringer(school: context.school, desks: schools)
         let register = PartnerRegister(table)
         context.done.add(table.rows.count)
         let days = Set(register.lines.map(\.day))
         var own = register.account
-        let named: [String] = register.lines.map(\.account)
-        let found: [String] = try tx.rows("select number from meals_account where number = any(\(named))", as: String.self)
-        let known = Set(found)
-        for line in register.lines where !line.account.isEmpty && !known.contains(line.account) {
-            own.guess(Sentence("Payment %@ waits: nobody has the account %@.", line.number, line.account))
+        let known: [String: UUID] = try bringer.owners(of: register.lines.map(\.account), in: tx)
+        for line in register.lines where !line.account.isEmpty && known[line.account] == nil {
+            own.guess(Sentence("Payment %@ waits: the school has no account %@.", line.number, line.account))
         }
         let stored = register.lines.map { line in
             ListOutcome.Stored([
@@ -48,25 +54,32 @@ extension ListDoor {
         guard register.faults.isEmpty else {
             return answer([], Sentence("This list is loaded whole or not at all: mend the rows below and bring it again."))
         }
-        let schools = try tx.deskSchools(of: context.viewer)
+        // A terminal's register under this partner would show as unpaid what the terminal has brought itself.
+        if isOwnBank, !register.isStatement {
+            return answer([], Sentence("This is no bank's statement for 1C. Choose whose register it is."))
+        }
         if try tx.speaksOfOthers(register, of: partner, days: Array(days), than: schools) {
             return answer([], Sentence("It speaks of accounts of other schools too: the operator brings it in by a command."))
         }
-        let before = try tx.registered(of: partner, on: days)
-        try register.bring(of: partner, file: table.name, in: tx, at: context.now)
+        let before: [String] = try tx.registered(of: partner, on: days, at: schools)
+        let added: Int = try register.bring(of: partner, file: table.name, by: bringer, in: tx, at: context.now)
+        let isNews: Bool = try added > 0 || tx.registered(of: partner, on: days, at: schools) != before
+        if register.isStatement { return answer([.init("not known before", added)], isNews: isNews) }
         let differing = try tx.registerDifferences(schools: schools).count { $0.name == partner.name && days.contains($0.day) }
-        return answer([.init("differ from what came here", differing)], isNews: try tx.registered(of: partner, on: days) != before)
+        return answer([.init("differ from what came here", differing)], isNews: isNews)
     }
 }
 
 extension Transaction {
-    /// Returns the stored lines of a partner's settlement files for some days, as texts for comparing.
-    fileprivate func registered(of partner: Partner, on days: Set<Day>) throws -> [String] {
+    /// Returns a partner's stored days, and these schools' lines of those days, as texts for comparing.
+    fileprivate func registered(of partner: Partner, on days: Set<Day>, at schools: [UUID]) throws -> [String] {
         try rows(
             """
-            select d.day::text || ' ' || coalesce(l.number || ' ' || l.account_number || ' ' || l.amount, '')
-            from register_day d left join register_line l on l.partner_id = d.partner_id and l.day = d.day
-            where d.partner_id = \(partner.id) and d.day = any(\(Array(days))) order by 1
+            select day::text from register_day where partner_id = \(partner.id) and day = any(\(Array(days)))
+            union all
+            select concat_ws(' ', day, partner_id, number, account_number, amount) from register_line
+            where school_id = any(\(schools)) and day = any(\(Array(days)))
+            order by 1
             """, as: String.self)
     }
 }

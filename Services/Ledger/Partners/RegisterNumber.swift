@@ -19,14 +19,10 @@ enum RegisterNumber {
 }
 
 extension PartnerRegister {
-    /// Returns the lines with their payments' stored numbers, in whatever order and however often files are imported.
+    /// Returns a settlement file's lines with their payments' stored numbers, however files are imported.
     ///
     /// - Parameter days: the days whose stored lines will be replaced.
     func numbered(of partner: Partner, replacing days: [Day], in transaction: borrowing Transaction) throws -> [Line] {
-        if isStatement {
-            var numbers = try StatementNumbers(lines, of: partner, replacing: days, in: transaction)
-            return numbers.numbered()
-        }
         let short = lines.filter { RegisterNumber.canHaveDay($0.number) }
         let numbers = short.flatMap { [$0.number, RegisterNumber.withDay($0.number, $0.day)] }
         let asksUs =
@@ -40,7 +36,14 @@ extension PartnerRegister {
                 as: String.self, Day.self), uniquingKeysWith: { first, _ in first })
         let listed = Dictionary(
             try transaction.rows(
-                "select number, day from register_line where partner_id = \(partner.id) and number = any(\(numbers)) and day <> all(\(days))",
+                """
+                select number, day from register_line
+                where partner_id = \(partner.id) and number = any(\(numbers)) and day <> all(\(days))
+                union all
+                select number, day from statement_payment where partner_id = \(partner.id) and number = any(\(numbers))
+                union all
+                select number, day from register_decision where partner_id = \(partner.id) and number = any(\(numbers))
+                """,
                 as: String.self, Day.self), uniquingKeysWith: { first, _ in first })
         // The day whose payment has the bare number.
         var owners = asksUs ? [:] : listed.merging(paid) { _, paid in paid }

@@ -11,6 +11,8 @@ import Postgres
 struct TakePartnerPayment {
     let partner: Partner
     let payment: PartnerPay
+    /// Whether an accountant has chosen the account: then a closed one takes more than its debt.
+    var isDecided = false
 
     /// - Throws: ``PartnerRefusal``; nothing was changed then.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> PartnerAnswer.Credited {
@@ -22,7 +24,7 @@ struct TakePartnerPayment {
         }
         // Whoever had the same number and the same account a moment earlier has gone on by now.
         if let known = try known(in: transaction) { return known }
-        guard account.isOpen else { throw PartnerRefusal.accountClosed }
+        guard try isDecided || transaction.takes(amount, on: account) else { throw PartnerRefusal.accountClosed }
         if amount < partner.least { throw PartnerRefusal.tooSmall }
         if amount > partner.most { throw PartnerRefusal.tooLarge }
 
@@ -43,6 +45,7 @@ struct TakePartnerPayment {
         }
         try transaction.post(
             TopUp(id: id, amount: amount, method: partner.method, what: partner.title), to: account, outbox, at: now)
+        try transaction.payMonths(ofLeaver: account, outbox, at: now)
         return PartnerAnswer.Credited(ownNumber: ownNumber, amount: amount, at: now, isRepeat: false)
     }
 

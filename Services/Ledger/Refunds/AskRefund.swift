@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A guardian or a cashier says that a charge was a mistake (AC-12). Nothing moves until a tutor has confirmed it.
+/// A guardian or a cashier says that a charge was a mistake (AC-12). Nothing moves until the staff have confirmed it.
 ///
 /// The id is made by the form before it is sent, so a form sent twice asks once.
 struct AskRefund {

@@ -4,7 +4,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A tutor confirms that a charge was a mistake, and the money is back at once; or says why it was none (AC-12).
+/// Somebody of the staff confirms that a charge was a mistake, and the money is back at once;
+/// or says why it was none (AC-12).
 ///
 /// The sum of a charge's refunds never exceeds the charge. A refund on the day of the purchase gives the daily limit back (D-01).
 struct DecideRefund {

@@ -194,7 +194,7 @@ extension Visit {
     func words(_ request: RefundRequest) -> RefundFormPage.Request {
         let text =
             switch request.state {
-            case .asked: tr("%@ asked on %@, waits for a tutor", sum(of: request), format.moment(request.askedAt, now: now))
+            case .asked: tr("%@ asked on %@, waits for a decision", sum(of: request), format.moment(request.askedAt, now: now))
             case .confirmed: tr("%@ given back, confirmed on %@", sum(of: request), format.moment(request.decidedAt ?? now, now: now))
             case .refused: tr("%@ not given back, decided on %@", money(request.amount), format.moment(request.decidedAt ?? now, now: now))
             }
@@ -239,7 +239,7 @@ struct RefundForm {
         let leavers = try await database.rows(
             """
             select m.person_id from refund_request r join meals_account m on m.id = r.account_id
-            where r.id = \(request) and r.school_id = \(school) and m.school_id = \(school) and not m.is_open
+            where r.id = \(request) and r.school_id = \(school) and (m.school_id <> \(school) or not m.is_open)
             """, as: UUID.self)
         guard let leaver = leavers.first else { throw Problem.notFound }
         return leaver
@@ -262,12 +262,12 @@ struct RefundForm {
         case .notAnAmount: FieldErrors(["amount": visit.tr("Write a sum above zero.")])
         case .tooMuch(let left): FieldErrors(["amount": visit.tr("Only %@ of this charge can still be given back.", visit.money(left))])
         case .noReason: FieldErrors(["reason": visit.tr("Say in a sentence what went wrong.")])
-        case .waitsAlready: FieldErrors(["id": visit.tr("A request about this charge waits for a tutor already.")])
+        case .waitsAlready: FieldErrors(["id": visit.tr("A request about this charge waits for a decision already.")])
         case .repeatedWithOtherContents:
             FieldErrors(["id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")])
         case .idTaken:
             FieldErrors(["id": visit.tr("Its number belongs to another movement. Refuse it and have it asked for once more; nothing was given back.")])
-        case .ownRequest: FieldErrors(["answer": visit.tr("You asked for it yourself: another tutor must decide.")])
+        case .ownRequest: FieldErrors(["answer": visit.tr("You asked for it yourself: somebody else must decide.")])
         }
     }
 }

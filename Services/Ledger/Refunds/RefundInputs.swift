@@ -7,7 +7,7 @@ enum RefundInputs {
         .explained(.tr("Write a sum above zero."))
     static let reason = Input.text(
         "reason", .tr("What went wrong"), maximumLength: AskRefund.longestReason,
-        hint: .tr("A tutor reads it and confirms the refund or says why not.")
+        hint: .tr("The school reads it and confirms the refund or says why not.")
     ).explained(.tr("Say in a sentence what went wrong."))
     static let answer = Input.recorded(
         "answer", .tr("Why not"), maximumLength: AskRefund.longestReason,

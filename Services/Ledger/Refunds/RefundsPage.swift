@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Mistaken charges at a school: a tutor decides what waits for him, a cashier finds the sale and asks (AC-12).
+/// Mistaken charges at a school: staff decide what waits for them, a cashier finds the sale and asks (AC-12).
 ///
 /// Names are never shown here (D-05).
 struct RefundsPage: Page {
@@ -96,7 +96,10 @@ extension RefundsPage {
                 decidable: Set(requests.filter { covers(decides, $0) && $0.askedBy != visit.viewer.personID }.map(\.id)), roles: roles,
                 sales: sells.isEmpty ? [] : try tx.salesToRefund(of: Array(sells), search, latest, at: visit.now), maySell: !sells.isEmpty,
                 mayWatch: try !Directory.places(of: visit.viewer, .watchBalances, in: tx).isEmpty,
-                leavers: Set(children.filter(\.hasLeft).map(\.id)))
+                leavers: Set(
+                    requests.filter { asked in
+                        children.contains { $0.id == asked.child && ($0.hasLeft || $0.schoolID != asked.schoolID) }
+                    }.map(\.id)))
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
             return Waiting(
@@ -107,10 +110,10 @@ extension RefundsPage {
                 askedBy: request.askedBy == visit.viewer.personID
                     ? visit.tr("you") : read.roles[request.askedBy].map { visit.words($0) } ?? visit.tr("a guardian"),
                 mayDecide: read.decidable.contains(request.id),
-                confirmPath: read.leavers.contains(request.child)
+                confirmPath: read.leavers.contains(request.id)
                     ? Routes.address("/ledger/schools/{school}/refunds/{refund}/confirmation", request.schoolID, request.id)
                     : Routes.address("/ledger/children/{child}/refunds/{refund}/confirmation", request.child, request.id),
-                refusePath: read.leavers.contains(request.child)
+                refusePath: read.leavers.contains(request.id)
                     ? Routes.address("/ledger/schools/{school}/refunds/{refund}/refusal", request.schoolID, request.id)
                     : Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
                 answer: (request.id == wrongID ? refusedForm : FormRenderer(for: visit, typed: nil))
@@ -152,6 +155,7 @@ extension RefundsPage {
         let sales: [SaleToRefund]
         let maySell: Bool
         let mayWatch: Bool
+        /// The requests of pupils who have left or moved since.
         let leavers: Set<UUID>
     }
 }

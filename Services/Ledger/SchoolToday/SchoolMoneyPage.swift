@@ -79,8 +79,13 @@ struct SchoolMoneyLine: Page {
     let title: String
     let section = "school"
     let today: SchoolMoney
+    /// How many requests for a refund the reader can decide; nil when none.
+    let refunds: Int?
 
     init(for visit: Visit, _ database: Database) async throws {
+        let school: UUID = try visit.uuid("school")
+        let waiting: Int = try await database.read { try WaitingRefunds.count(for: visit.viewer, at: school, in: $0) }
+        refunds = waiting > 0 ? waiting : nil
         title = visit.tr("Money of the school")
         today = try await SchoolMoney(for: visit, database)
     }

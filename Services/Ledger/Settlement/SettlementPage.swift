@@ -169,6 +169,7 @@ extension Visit {
         case ("topUp", "acquiring"): tr("Bank cards")
         case ("topUp", "terminal"): tr("Terminals")
         case ("topUp", "bankRegister"): tr("Banks")
+        case (_, "writeOffs"): tr("Debts written off")
         case ("accrual", _): tr("Subsidies of the municipality")
         case ("expiry", _): tr("Subsidies back to the municipality")
         case ("charge", "municipality"):

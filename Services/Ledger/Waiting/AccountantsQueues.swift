@@ -12,6 +12,8 @@ struct AccountantsQueues {
     func lines(in tx: borrowing Transaction) throws -> [WaitingLine] {
         var lines: [WaitingLine] = []
         lines.append(try cashOuts(in: tx))
+        lines += try bankPayments(in: tx)
+        lines.append(try refunds(in: tx))
 
         // Corrections.
 
@@ -32,6 +34,20 @@ struct AccountantsQueues {
                 title: visit.tr("Supplier's acts to be paid"), count: try tx.unpaidActs(of: school),
                 address: Routes.address("/ledger/schools/{school}/supplier", school)),
         ]
+    }
+
+    private func bankPayments(in tx: borrowing Transaction) throws -> [WaitingLine] {
+        let queue: PaymentQueue = try PaymentQueue(at: school, in: tx, at: visit.now)
+        let address: String = "/ledger/desk/registers"
+        return [
+            WaitingLine(title: visit.tr("Payments to credit"), count: queue.ready.count, address: address),
+            WaitingLine(title: visit.tr("Unclear payments"), count: queue.unclear.count, address: address),
+        ]
+    }
+
+    private func refunds(in tx: borrowing Transaction) throws -> WaitingLine {
+        let count: Int = try WaitingRefunds.count(for: visit.viewer, at: school, in: tx)
+        return WaitingLine(title: visit.tr("Requests for a refund"), count: count, address: "/ledger/refunds")
     }
 
     private func cashOuts(in tx: borrowing Transaction) throws -> WaitingLine {

@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import Kernel
 import Postgres
 import Web
 

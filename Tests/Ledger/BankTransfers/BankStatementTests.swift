@@ -51,7 +51,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         let register = try PartnerRegister.read(statement(paid, refund, document(3, "7.50", "питание")), name: "kl_to_1c.txt")
         #expect(register.faults.isEmpty && register.lines.map { "\($0.account) \($0.amount.kopecks)" } == ["0270000001 30000", " 750"])
         let said = register.account.lines.joined(separator: "\n")
-        for words in ["Payment 2 of 20.11.2026, 50,00 ₽ (…): It is an outgoing", "7,50 ₽, waits", "Плательщик"] {
+        for words in ["Payment 2 of 20.11.2026, 50,00 ₽ (…): It is an outgoing", "7,50 ₽, waits", "ПлательщикСчет"] {
             #expect(said.contains(words), "\(words)")
         }
         for (file, words) in [(statement(paid, end: ""), "not whole"), (statement(refund), "no incoming payment")] {
@@ -139,25 +139,27 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         }
     }
 
-    @Test("A document's number that another school's payment had on another day does not keep a statement out")
+    @Test("Another school's payment of the same number and day neither keeps a statement out nor is replaced by it")
     func sameNumberElsewhere() async throws {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school
             let partner = TerminalOfTests.partner(.osmp)
             _ = try await cabinet.terminal(partner)
+            let other = UUID.v7()
             let known = try PartnerRegister.read(statement(document(1, "300.00", "л/с 0270000001")), name: "")
-            try await school.database.transaction { try known.bring(of: partner, file: "", in: $0, at: school.now) }
-            for (day, isRefused) in [("23.11.2026", false), ("20.11.2026", true)] {
-                let new = try PartnerRegister.read(statement(document(1, "9.00", "питание", day: day)), name: "")
-                let speaks = try await school.database.read {
-                    try $0.speaksOfOthers(new, of: partner, days: new.lines.map(\.day), than: [UUID()])
-                }
-                #expect(speaks == isRefused, "\(day)")
+            let new = try PartnerRegister.read(statement(document(1, "9.00", "питание")), name: "")
+            let bringer = RegisterBringer(school: other, desks: [other])
+            let sums = try await school.database.transaction { tx -> [[Money]] in
+                try known.bring(of: partner, file: "", in: tx, at: school.now)
+                if try tx.speaksOfOthers(new, of: partner, days: new.lines.map(\.day), than: [other]) { return [] }
+                try new.bring(of: partner, file: "", by: bringer, in: tx, at: school.now)
+                return try [school.school, other].map { try ListedPayment.waiting(at: $0, in: tx).map(\.amount) }
             }
+            #expect(sums == [[.roubles(300)], [.roubles(9)]])
         }
     }
 
-    @Test("The page shows a statement first and keeps no payer; the form that stores at once names what it has not used")
+    @Test("The page shows a statement first and keeps no payer's bank account; the form that stores at once names what it has not used")
     func pages() async throws {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school
@@ -187,7 +189,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             let kept = try await school.database.read {
                 try $0.rows("select convert_from(content, 'UTF8') || to_jsonb(b)::text from brought_list b", as: String.self)
             }
-            #expect(kept.count == 3 && !kept.joined().contains("Иванов"))
+            #expect(kept.count == 3 && !kept.joined().contains("40817810000000000002"))
         }
     }
 }

@@ -309,7 +309,7 @@ import Web
             }
             func bring(_ lines: String, days: [Day] = []) async throws {
                 let register = PartnerRegister("txn_id,date,account,sum\n" + lines)
-                try await school.database.transaction { try register.bring(of: partner, file: "r.csv", days: days, in: $0, at: school.now) }
+                _ = try await school.database.transaction { try register.bring(of: partner, file: "r.csv", days: days, in: $0, at: school.now) }
             }
             func found() async throws -> [String] {
                 try await school.database.read { try $0.registerDifferences(schools: [school.school]) }.map {
@@ -323,11 +323,11 @@ import Web
             #expect(try await accountant.get("/ledger/desk").body.contains("/ledger/desk/registers"))
             let page = try await accountant.get("/ledger/desk/registers")
             #expect(!page.body.contains("[[") && !page.body.contains("{{"))
-            for text in ["только у нас", "другая сумма", "другой счёт", "только в реестре", "≠"] { #expect(page.body.contains(text), "\(text)") }
+            for text in ["только у нас", "другая сумма", "другой счёт", "счёта 0279\u{a0}999\u{a0}999 в школе нет", "≠"] { #expect(page.body.contains(text), "\(text)") }
             #expect(try await cabinet.mother().get("/ledger/desk/registers").status == .notFound)
-            // Another school's accountant sees nothing of this school's accounts.
+            // Another school's accountant sees nothing of this school's accounts, nor its unclear line.
             let other = try await cabinet.reader(cabinet.otherAccountant).get("/ledger/desk/registers")
-            #expect(!other.body.contains("0270\u{a0}000\u{a0}001") && other.body.contains("0279\u{a0}999\u{a0}999"))
+            #expect(!other.body.contains("0270\u{a0}000\u{a0}001") && !other.body.contains("0279\u{a0}999\u{a0}999"))
             try await bring("", days: [school.today])
             #expect(try await found() == ["1 10.00 -", "2 10.00 -", "3 10.00 -", "4 10.00 -"])
         }

@@ -47,8 +47,11 @@ struct ParentsPart {
         guard let account = try transaction.account(of: funding.child, at: now) else { return }
         try noteEnd(today: account.today, in: transaction)
         let dues = try transaction.serviceDues(.service(Self.serviceID(of: funding.contractID), of: account.id))
+        let writtenOff: [UUID] = try transaction.rows(
+            "select id from service_due where id = any(\(dues.map(\.id))) and write_off_id is not null", as: UUID.self)
         for month in funding.months where month.isPaid {
             let ofMonth = dues.filter { $0.period == Month(of: month.month).iso }
+            if ofMonth.contains(where: { writtenOff.contains($0.id) }) { continue }
             let owed = month.parentsOwed
             if let due = ofMonth.first(where: { $0.state != .lapsed }) {
                 if due.state == .paid { try giveBack(due.amount - due.refunded - owed, of: due, account, in: transaction, outbox, at: now) }

@@ -1,0 +1,90 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// Adds the payments of a bank's statement to the lines of registers. It replaces nothing: a statement of the morning
+/// or of another bank account takes no payment of its day away.
+struct AddStatement {
+    let lines: [PartnerRegister.Line]
+    let partner: Partner
+    let file: String
+    let bringer: RegisterBringer
+
+    /// - Returns: how many of its payments no statement has had before.
+    func run(in tx: borrowing Transaction, at now: Date) throws -> Int {
+        let keys: [StatementNumbers.Key] = try StatementNumbers(lines, of: partner, at: bringer.school, in: tx).keys()
+        let owners: [String: UUID] = try bringer.owners(of: lines.map(\.account), in: tx)
+        let brought: SQL = """
+            select new.*, coalesce(own.school_id, \(bringer.school)::uuid) as school_id,
+                own.school_id is not null as is_of_account, p.account_number as paid_account, p.account_id as paid_id
+            from unnest(\(keys.map(\.partnerID)), \(keys.map(\.number)), \(lines.map(\.day)),
+                \(lines.map { $0.dated ?? $0.day }), \(lines.map(\.account)), \(lines.map(\.amount)),
+                \(lines.map(\.words.payer)), \(lines.map(\.words.purpose)), \(lines.map(\.words.payerDigest)),
+                \(lines.map(\.words.purposeDigest)))
+                as new(partner_id, number, day, dated, account, amount, payer, purpose, payer_digest, purpose_digest)
+            left join unnest(\(owners.map(\.key)), \(owners.map(\.value))) as own(number, school_id)
+                on own.number = new.account
+            left join partner_payment p on p.partner_id = new.partner_id and p.number = new.number
+            """
+        let added: Int = try remember(brought, in: tx, at: now)
+        try list(brought, in: tx, at: now)
+        try keepWords(brought, in: tx, at: now)
+        return added
+    }
+
+    private func remember(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws -> Int {
+        try tx.execute(
+            """
+            insert into statement_payment (partner_id, number, document, day, dated, account_number, amount, school_id,
+                person_id, payer_digest, purpose_digest, brought_at)
+            select b.partner_id, b.number, right('000000' || b.number, 6), b.day, b.dated, b.account, b.amount,
+                b.school_id, (select m.person_id from meals_account m where m.id = b.paid_id), b.payer_digest,
+                b.purpose_digest, \(now)
+            from (\(brought)) b
+            on conflict do nothing
+            """)
+    }
+
+    /// A line stays with the school that has it, unless that school has disowned it or the account is the bringer's.
+    private func list(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws {
+        // What another partner has paid in is none of this one's, and must not open a day of the other's to compare.
+        let listed: SQL = "select * from (\(brought)) b where b.partner_id = \(partner.id) or b.paid_id is null"
+        try tx.execute(
+            """
+            insert into register_day (partner_id, day, file, imported_at)
+            select distinct b.partner_id, b.day, \(file)::text, \(now)::timestamptz from (\(listed)) b
+            on conflict (partner_id, day) do update set file = excluded.file, imported_at = excluded.imported_at
+            where excluded.partner_id = \(partner.id)
+            """)
+        try tx.execute(
+            """
+            with b as (\(listed)), disowned as (
+                delete from register_decision d using b
+                where d.partner_id = b.partner_id and d.number = b.number and d.outcome = 'notOurs'
+                    and d.school_id <> b.school_id
+                returning d.partner_id, d.number
+            )
+            insert into register_line (partner_id, day, number, account_number, amount, school_id)
+            select b.partner_id, coalesce(l.day, b.day), b.number,
+                coalesce(nullif(b.account, ''), b.paid_account, l.account_number, ''), b.amount,
+                case when b.is_of_account or (b.partner_id, b.number) in (select * from disowned) then b.school_id
+                    else coalesce(l.school_id, b.school_id) end
+            from b left join register_line l on l.partner_id = b.partner_id and l.number = b.number
+            on conflict (partner_id, number) do update
+            set account_number = excluded.account_number, amount = excluded.amount, school_id = excluded.school_id
+            """)
+    }
+
+    /// Only a payment that waits has its payer and purpose stored.
+    private func keepWords(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws {
+        try tx.execute(
+            """
+            update statement_payment s
+            set payer = b.payer, purpose = b.purpose, words_until = \(now + PayerWords.longestLife)
+            from (\(brought)) b
+            where s.partner_id = b.partner_id and s.number = b.number and b.paid_id is null
+                and not exists (
+                    select from register_decision d where d.partner_id = s.partner_id and d.number = s.number)
+            """)
+    }
+}

@@ -1,0 +1,41 @@
+import Crypto
+import Foundation
+import Kernel
+
+/// What a bank's statement says of a payment in words. These are personal data, and kept only while they are needed.
+struct PayerWords: Equatable, Sendable {
+    /// How long the words of a payment stay after a person has decided about it.
+    static let lifeAfterDecision: TimeInterval = 30 * 86_400
+    /// How long digests stay, and the words of a payment that nobody settles.
+    static let longestLife: TimeInterval = 365 * 86_400
+
+    var payer: String = ""
+    var purpose: String = ""
+
+    /// Stands for the payer's name, without the tax and account numbers that some banks add; empty without a name.
+    var payerDigest: String {
+        Self.digest(payer.foldedWords.filter { $0.allSatisfy(\.isLetter) && !["инн", "р", "с"].contains($0) })
+    }
+
+    /// Stands for the purpose, however a bank breaks its lines; empty without one.
+    var purposeDigest: String { Self.digest(purpose.foldedWords) }
+
+    /// Returns a text as the cell of a table: one short line in quotes, so that «Итого за май» is not read as a total.
+    static func cell(_ text: String) -> String {
+        let scalars: [Unicode.Scalar] = text.unicodeScalars.prefix(300).map {
+            [.control, .format, .unassigned].contains($0.properties.generalCategory) ? " " : $0
+        }
+        let words: [Substring] = String(String.UnicodeScalarView(scalars)).split(whereSeparator: \.isWhitespace)
+        return words.isEmpty ? "" : "«\(words.joined(separator: " "))»"
+    }
+
+    /// Returns the text of such a cell.
+    static func text(ofCell cell: String) -> String {
+        let bare: Substring = cell.hasPrefix("«") && cell.hasSuffix("»") ? cell.dropFirst().dropLast() : cell[...]
+        return String(String.UnicodeScalarView(bare.unicodeScalars.prefix(300)))
+    }
+
+    private static func digest(_ words: [String]) -> String {
+        words.isEmpty ? "" : Data(SHA256.hash(data: Data(words.joined().utf8)).prefix(15)).base64EncodedString()
+    }
+}

@@ -1,0 +1,41 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// A school's payments that stand in a register or a statement and are on no account yet.
+struct PaymentQueue: Sendable {
+    /// Why a payment cannot be credited as it is written.
+    enum Doubt: Sendable, Equatable {
+        case noAccount
+        /// Nobody has the account, or a pupil who was never at this school.
+        case unknownAccount
+        /// The pupil has left, and owes less than the sum.
+        case closedAccount
+    }
+
+    /// The payments that can be credited together.
+    private(set) var ready: [ListedPayment] = []
+    private(set) var unclear: [(payment: ListedPayment, doubt: Doubt)] = []
+
+    init(at school: UUID, in tx: borrowing Transaction, at now: Date) throws {
+        try self.init(of: ListedPayment.waiting(at: school, in: tx), at: school, in: tx, at: now)
+    }
+
+    init(of waiting: [ListedPayment], at school: UUID, in tx: borrowing Transaction, at now: Date) throws {
+        let payable: Set<String> = try tx.payable(waiting.map(\.account), at: school)
+        let leavers: [UUID] = try tx.rows(
+            "select person_id from meals_account where number = any(\(Array(payable))) and not is_open", as: UUID.self)
+        var debts: [String: Money] = [:]
+        for account in try tx.accounts(.children(leavers), at: now) { debts[account.number] = try tx.debt(of: account) }
+        for payment in waiting {
+            if !payable.contains(payment.account) {
+                unclear.append((payment, payment.account.isEmpty ? .noAccount : .unknownAccount))
+            } else if let debt = debts[payment.account], debt < payment.amount {
+                unclear.append((payment, .closedAccount))
+            } else {
+                ready.append(payment)
+                if let debt = debts[payment.account] { debts[payment.account] = debt - payment.amount }
+            }
+        }
+    }
+}

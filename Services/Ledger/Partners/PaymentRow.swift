@@ -1,0 +1,57 @@
+import Foundation
+import Kernel
+import Web
+
+/// A payment of a register or a statement as pages show it.
+struct PaymentRow: Encodable, Sendable, Equatable {
+    let number: String
+    /// «№ 17 of 20 November, Sberbank».
+    let document: String
+    let partnerName: String
+    /// The account as it was written; empty where none was.
+    let account: String
+    let amount: Money
+    let amountText: String
+    let payer: String
+    let purpose: String
+    /// Why it waits, or what became of it; empty for one that is ready to be credited.
+    let state: String
+    let address: String
+    /// Credits it to the account that it names; nil unless it is ready for that.
+    let creditPath: String?
+
+    init(_ payment: ListedPayment, doubt: PaymentQueue.Doubt? = nil, _ visit: Visit) {
+        number = payment.number
+        document = visit.tr("No. %@ of %@, %@", payment.shownNumber, visit.date(payment.day), payment.partnerTitle)
+        partnerName = payment.partnerName
+        account = payment.account.spacedNumber
+        amount = payment.amount
+        amountText = visit.money(payment.amount)
+        payer = payment.words.payer
+        purpose = payment.words.purpose
+        state = Self.state(of: payment, doubt, visit)
+        address = Self.address(payment.number, of: payment.partnerName, at: payment.school)
+        creditPath =
+            payment.waits && doubt == nil
+            ? Routes.address("/ledger/schools/{school}/registers/{number}/credit", payment.school, payment.number) : nil
+    }
+
+    static func address(_ number: String, of partner: String, at school: UUID) -> String {
+        Routes.address("/ledger/schools/{school}/registers/{number}", school, number, query: ["partner": partner])
+    }
+
+    private static func state(of payment: ListedPayment, _ doubt: PaymentQueue.Doubt?, _ visit: Visit) -> String {
+        if let paid = payment.paidAccount { return visit.tr("credited to the account %@", paid.spacedNumber) }
+        if payment.outcome == .notOurs { return visit.tr("not for pupils' accounts") }
+        if payment.outcome == .returned {
+            return payment.paper.map { visit.tr("returned to the payer by order no. %@", $0) }
+                ?? visit.tr("returned to the payer")
+        }
+        return switch doubt {
+        case .noAccount: visit.tr("waits: the account is not clear")
+        case .unknownAccount: visit.tr("the school has no account %@", payment.account.spacedNumber)
+        case .closedAccount: visit.tr("the pupil has left, and owes less than this")
+        case nil: ""
+        }
+    }
+}

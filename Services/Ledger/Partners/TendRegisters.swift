@@ -1,0 +1,55 @@
+import Foundation
+import Logging
+import Postgres
+import Service
+
+/// Erases what statements have said of payers when its time is over, and gives a school to lines that have none.
+struct TendRegisters: RepeatedWork {
+    static let name: String = "registers tended"
+    let database: Database
+    let logger: Logger
+    var pause: Duration = .seconds(300)
+
+    func round() async throws -> Int { try await database.transaction { try Self.tend(in: $0, at: Date()) } }
+
+    /// - Returns: how many rows changed.
+    static func tend(in tx: borrowing Transaction, at now: Date) throws -> Int {
+        try tx.lockRegisters()
+        let words: Int = try tx.execute(
+            "update statement_payment set payer = null, purpose = null, words_until = null where words_until <= \(now)")
+        let digests: Int = try tx.execute(
+            """
+            update statement_payment set payer_digest = '', purpose_digest = ''
+            where (payer_digest <> '' or purpose_digest <> '') and brought_at <= \(now - PayerWords.longestLife)
+            """)
+        return try words + digests + placeLines(in: tx)
+    }
+
+    /// Gives a line without a school to its account's. If nobody has the account, it goes to the school with most
+    /// lines in that register, else with most payments by that partner, else to the only school there is.
+    @discardableResult
+    static func placeLines(in tx: borrowing Transaction) throws -> Int {
+        let ofAccounts: Int = try tx.execute(
+            """
+            update register_line l set school_id = m.school_id
+            from meals_account m where l.school_id is null and m.number = l.account_number
+            """)
+        let guessed: Int = try tx.execute(
+            """
+            with guess as materialized (
+                select d.partner_id, d.day, coalesce(
+                    (select mode() within group (order by o.school_id) from register_line o
+                        where o.partner_id = d.partner_id and o.day = d.day),
+                    (select mode() within group (order by m.school_id)
+                        from partner_payment p join meals_account m on m.id = p.account_id
+                        where p.partner_id = d.partner_id),
+                    (select mode() within group (order by school_id) from meals_account
+                        having count(distinct school_id) = 1)) as school_id
+                from (select distinct partner_id, day from register_line where school_id is null) d
+            )
+            update register_line l set school_id = g.school_id from guess g
+            where l.school_id is null and l.partner_id = g.partner_id and l.day = g.day and g.school_id is not null
+            """)
+        return ofAccounts + guessed
+    }
+}

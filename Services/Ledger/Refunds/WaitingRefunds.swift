@@ -1,0 +1,39 @@
+import Directory
+import Events
+import Foundation
+import Postgres
+import Web
+
+/// The count of requests for a refund that the reader can decide: a fragment of a tutor's first page.
+struct WaitingRefunds: Page {
+    static let template: String = "refund/waiting"
+    let title: String
+    let section: String = "refunds"
+    let count: Int
+    /// Nil when none waits.
+    let words: String?
+
+    init(for visit: Visit, _ database: Database) async throws {
+        title = visit.tr("Requests for a refund")
+        count = try await database.read { try Self.count(for: visit.viewer, at: nil, in: $0) }
+        words = count == 0 ? nil : title
+    }
+
+    /// Counts the requests at one school, or at all of the reader's. His own are for somebody else to decide.
+    static func count(for viewer: Viewer, at school: UUID?, in tx: borrowing Transaction) throws -> Int {
+        let places: [RoleHeld] = try Directory.places(of: viewer, .confirmRefund, in: tx)
+            .filter { school == nil || $0.schoolID == school }
+        let asked: [(UUID, UUID)] = try tx.rows(
+            """
+            select r.school_id, m.person_id from refund_request r join meals_account m on m.id = r.account_id
+            where r.school_id = any(\(places.map(\.schoolID))) and r.state = 'asked'
+                and r.asked_by <> \(viewer.personID)
+            """, as: UUID.self, UUID.self)
+        guard !asked.isEmpty else { return 0 }
+        let children: [ChildRecord] = try Directory.children(Array(Set(asked.map(\.1))), in: tx)
+        return asked.count { school, child in
+            let schoolClass: UUID? = children.first { $0.id == child && !$0.hasLeft }?.classID
+            return places.contains { $0.schoolID == school && ($0.classID == nil || $0.classID == schoolClass) }
+        }
+    }
+}

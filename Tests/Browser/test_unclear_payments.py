@@ -1,0 +1,70 @@
+"""The accountant loads a bank's statement herself, and leaves none of its payments waiting."""
+import datetime
+import secrets
+
+from conftest import PHONE, fits, submit
+from playwright.sync_api import expect
+
+
+def statement(*payments):
+    """A statement for 1C of incoming payments: number, sum, payer, purpose."""
+    day = datetime.date.today() - datetime.timedelta(days=1)
+    documents = "".join(
+        f"СекцияДокумент=Платежное поручение\nНомер={number}\nДата={day:%d.%m.%Y}\nСумма={amount}\n"
+        f"Плательщик={payer}\nНазначениеПлатежа={purpose}\nКонецДокумента\n"
+        for number, amount, payer, purpose in payments)
+    return f"1CClientBankExchange\nВерсияФормата=1.03\n{documents}КонецФайла\n".encode("cp1251")
+
+
+def test_an_accountant_settles_a_statement(visitor, demo, guardian, tmp_path):
+    """EX-9: good payments go together, a slip gets its account proposed, and the statement again credits nothing."""
+    child = guardian().children[0]
+    slip = child.account[:4] + str((int(child.account[4]) + 1) % 10) + child.account[5:]
+    first = secrets.randbelow(800_000) + 100_000
+    file = tmp_path / "kl_to_1c.txt"
+    file.write_bytes(statement(
+        (first, "300.00", "Громов Пётр Ильич", f"За питание, л/с {child.account}"),
+        (first + 1, "200.00", "Громова Анна Олеговна", f"За обеды, л/с {slip}"),
+        (first + 2, "9000.00", "ООО Ромашка", "Аренда спортивного зала")))
+
+    def balance():
+        return int(demo.ask(f"select balance from ledger.meals_account where person_id = '{child.id}'")[0][0])
+
+    def look_at_the_file():
+        page.get_by_role("link", name="Загрузить выписку или реестр").click()
+        page.get_by_label("Чей реестр").select_option(label="Банк школы")
+        page.get_by_label("Файл реестра").set_input_files(file)
+        submit(page, "Посмотреть список")
+
+    before = balance()
+    accountant = visitor("accountant", size=PHONE)
+    page = accountant.go("/ledger/desk/registers")
+    look_at_the_file()
+    submit(page, "Загрузить")
+
+    accountant.go("/ledger/desk")
+    page.get_by_role("link", name="Невыясненные платежи").click()
+    expect(page.get_by_text("Громова Анна Олеговна")).to_be_visible()
+    fits(page)
+    submit(page, "Зачислить все")
+    expect(page.get_by_role("status").filter(has_text="Зачислено платежей")).to_be_visible()
+    assert balance() == before + 30_000
+
+    page.get_by_role("link", name=str(first + 1)).click()
+    proposal = page.get_by_role("listitem").filter(has_text="одной опечаткой").filter(
+        has=page.locator(f"input[value='{child.account}']"))
+    expect(proposal).to_be_visible()
+    fits(page)
+    proposal.get_by_role("button").click()
+    expect(page.get_by_role("status").filter(has_text="зачислен на счёт")).to_be_visible()
+
+    accountant.go("/ledger/desk/registers")
+    page.get_by_role("link", name=str(first + 2)).click()
+    page.get_by_text("Платёж не за наших учеников").click()
+    submit(page, "Отметить: не наш")
+    expect(page.get_by_role("status").filter(has_text="не относится к счетам учеников")).to_be_visible()
+
+    accountant.go("/ledger/desk/registers")
+    look_at_the_file()
+    expect(page.get_by_role("button", name="Загрузить", exact=True)).to_have_count(0)
+    assert balance() == before + 50_000
