@@ -42,7 +42,8 @@ def test_a_passage_appears_without_reloading(visitor, family, gate):
     page.evaluate("document.documentElement.dataset.untouched = 'yes'")
     gate(child["card"], "out" if is_inside else "in")
     expect(card).to_contain_text(re.compile("выш(ел|ла) из школы в" if is_inside else "в школе с"))
-    expect(card.locator(".log li:visible").first).to_contain_text("Главный вход")
+    passages = card.locator(".log li:visible", has_text="(главный вход)")
+    expect(passages.first).to_contain_text("из школы" if is_inside else "в школу")
     expect(page.locator("html")).to_have_attribute("data-untouched", "yes")
 
 

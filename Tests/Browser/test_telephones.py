@@ -41,7 +41,7 @@ def test_a_browser_asks_and_shows(visitor, size):
     devtools.send("ServiceWorker.enable")
     page.evaluate("navigator.serviceWorker.ready.then(() => true)")
     address = urlsplit(page.url)
-    told = {"id": "1", "title": "Маша", "text": "Вошла, главный вход, 8:09", "path": "/"}
+    told = {"id": "1", "title": "Маша", "text": "Вошла в школу (главный вход), 8:09", "path": "/"}
 
     def shown_after_pushes():
         for content in (json.dumps(told), json.dumps(told), "no JSON"):
@@ -54,7 +54,7 @@ def test_a_browser_asks_and_shows(visitor, size):
         return len(shown) >= 2 and sorted(shown)
 
     # The same twice is one; what cannot be read is shown all the same, or the browser ends it.
-    assert wait_for(shown_after_pushes, "two notifications") == [["Звонок", ""], ["Маша", "Вошла, главный вход, 8:09"]]
+    assert wait_for(shown_after_pushes, "two notifications") == [["Звонок", ""], ["Маша", "Вошла в школу (главный вход), 8:09"]]
 
 
 #: In the worker: the browser has replaced its subscription. Gives what the worker posted, and the statuses that it got.

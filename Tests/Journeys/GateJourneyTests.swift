@@ -89,7 +89,7 @@ import Testing
             // The one in the middle: another test may hold the machine for a moment.
             #expect(waits.sorted()[1] < 2, "\(waits)")
             #expect(Set(try server.told.map(\.content.title)) == Set(Self.children))
-            #expect(try server.told.allSatisfy { $0.content.text.hasPrefix("Вошла, Главный вход, ") })
+            #expect(try server.told.allSatisfy { $0.content.text.hasPrefix("Вошла в школу (главный вход), ") })
         }
     }
 }

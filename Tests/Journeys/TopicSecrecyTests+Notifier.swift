@@ -12,9 +12,10 @@ import Testing
 @testable import Notifier
 
 extension TopicSecrecyTests {
+    /// Those in capitals keep their spelling inside a sentence.
     private static let marks: TopicWalk.Marks = [
-        .diary: ["Оценочное", "Похвальное", "Читаемое"], .remarks: ["Замеченное"], .attendance: ["Проходное", "Пропущенное"],
-        .meals: ["Купленное"], .money: ["Оплаченное"], .certificate: ["Договорное"],
+        .diary: ["ОЦЕНОЧНОЕ", "Похвальное", "Читаемое"], .remarks: ["Замеченное"], .attendance: ["ПРОХОДНОЕ", "ПРОПУЩЕННОЕ"],
+        .meals: ["КУПЛЕННОЕ"], .money: ["Оплаченное"], .certificate: ["Договорное"],
     ]
     /// The theme of a missed lesson, and the goods of a refund.
     private static let shared = ["Пройденное", "Возвращённое"]
@@ -22,16 +23,16 @@ extension TopicSecrecyTests {
     /// One of each, with the kind, audience and topic that its event gives it.
     private static func notices(_ walk: TopicWalk, at now: Date) -> [Notice] {
         let sum = Money(kopecks: 4_500)
-        let goods = [SoldItem(name: "Купленное", quantity: 1, price: sum, parts: [])]
+        let goods = [SoldItem(name: "КУПЛЕННОЕ", quantity: 1, price: sum, parts: [])]
         let bill = Notice.Bill(tillName: "", items: goods, amount: sum)
-        let missed = Notice.Attendance(subject: "Пропущенное", lessonNumber: 3, state: .absent, lessonTopic: "Пройденное")
-        let mark = Notice.Mark(subject: "Оценочное", lessonNumber: 1, value: "5")
+        let missed = Notice.Attendance(subject: "ПРОПУЩЕННОЕ", lessonNumber: 3, state: .absent, lessonTopic: "Пройденное")
+        let mark = Notice.Mark(subject: "ОЦЕНОЧНОЕ", lessonNumber: 1, value: "5")
         let all: [(Notice?, Notice.Facts)] = [
             (WhenSomethingHappens.notice(of: MarkChanged.example, version: 1), .mark(mark)),
             (WhenSomethingHappens.notice(of: CommentChanged.example, version: 1), .comment(subject: nil, text: "Похвальное")),
             (WhenSomethingHappens.notice(of: LoanChanged.example, version: 1), .loanReminder(.soon, title: "Читаемое", dueOn: walk.today)),
             (WhenSomethingHappens.notice(of: RemarkChanged.example, version: 1), .remark(subject: nil, text: "Замеченное")),
-            (WhenSomethingHappens.notice(of: PassageRecorded.example, version: 1), .entered(place: "Проходное")),
+            (WhenSomethingHappens.notice(of: PassageRecorded.example, version: 1), .entered(place: "ПРОХОДНОЕ")),
             (WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1), .purchase(bill, kind: .personal, meal: nil)),
             (WhenSomethingHappens.notice(of: ServiceCharged.example, version: 1), .service(.charged(amount: sum), title: "Оплаченное")),
             (
@@ -91,12 +92,14 @@ extension TopicSecrecyTests {
         _ = try await sender.send(at: now.addingTimeInterval(300))
         let digests = Digests(pages: pages, publicAddress: "https://school.test", lag: -300)
         let letters = try await database.transaction { try digests.build(at: Date(), in: $0) }.letters
+        // It names the hours at school, and no gate.
+        let ofDay: TopicWalk.Marks = everything.merging([.attendance: ["ПРОПУЩЕННОЕ", "в школе с"]]) { $1 }
         for (topic, adult) in walk.adults {
             let alerts = try await database.rows(
                 "select subject || body_text || body_html from letter where person_id = \(adult) and kind = 'alert'", as: String.self)
             TopicWalk.expect(alerts.map { (place: "an alert", text: $0) }, of: topic, Self.marks, shared: Self.shared)
             let evening = letters.filter { $0.personID == adult }.map { (place: "the evening letter", text: $0.text + $0.html) }
-            TopicWalk.expect(evening, of: topic, everything, shared: Self.shared)
+            TopicWalk.expect(evening, of: topic, ofDay, shared: Self.shared)
         }
 
         // Tomorrow morning's weekly letter tells of today. It names no gate and no goods, and sums them up instead.
@@ -105,7 +108,7 @@ extension TopicSecrecyTests {
         try await database.execute("delete from digest")
         let morning = SchoolZone.moscow.start(of: tomorrow)
         let weekly = try await database.transaction { try digests.build(at: morning, in: $0) }.letters
-        let ofWeek = everything.merging([.attendance: ["Пропущенное", "Сверху вход"], .meals: ["буфет на"]]) { $1 }
+        let ofWeek = everything.merging([.attendance: ["ПРОПУЩЕННОЕ", "Сверху вход"], .meals: ["буфет на"]]) { $1 }
         for (topic, adult) in walk.adults {
             let own = weekly.filter { $0.personID == adult }.map { (place: "the weekly letter", text: $0.text + $0.html) }
             TopicWalk.expect(own, of: topic, ofWeek, shared: Self.shared)

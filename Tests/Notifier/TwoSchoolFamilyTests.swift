@@ -100,7 +100,7 @@ import Testing
             for kind in [LetterKind.alert, .digest] {
                 for index in 0...1 {
                     let wanted = applied.contains(index) ? ["at\(index)@example.org"] : []
-                    #expect(try await addresses(of: kind, with: "Предмет\(index)") == wanted, "\(kind)")
+                    #expect(try await addresses(of: kind, with: "предмет\(index)") == wanted, "\(kind)")
                 }
             }
         }

@@ -25,6 +25,8 @@ struct LessonMaterial: Sendable {
     private let published: PublishedDays
     /// By group (a whole class is one) and subject, what was set last, and when.
     private let homework: [UUID: [String: (day: Day, text: String?)]]
+    /// By group, the lessons that are written down, from `topicsSince` through the day.
+    private let taught: [UUID: [TaughtLesson]]
     /// What was set beside that for the days to come.
     private let tasks: [Task]
     /// The groups of each child beside his class, with what is learned there.
@@ -33,7 +35,11 @@ struct LessonMaterial: Sendable {
     private let homes: [UUID: UUID]
 
     /// - Parameter isPast: a child may have been in another class then, and his present one may have held other children.
-    init(of children: [ChildRecord], on day: Day, isPast: Bool = false, in tx: borrowing Transaction) throws {
+    /// - Parameter topicsSince: the first day of `taught(to:)`; the day itself unless one is named.
+    init(
+        of children: [ChildRecord], on day: Day, isPast: Bool = false, topicsSince: Day? = nil,
+        in tx: borrowing Transaction
+    ) throws {
         let ids: [UUID] = Array(Set(children.map(\.id)))
         let places: [(UUID, UUID)] =
             try isPast
@@ -47,17 +53,33 @@ struct LessonMaterial: Sendable {
         published = try PublishedDays(of: children, classes: classes, groups: Array(groupIDs), from: day, in: tx)
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(Array(groupIDs))))"
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
-        for (group, subject, given, text) in try tx.rows(
+        var taught: [UUID: [TaughtLesson]] = [:]
+        let written: [(group: UUID, isLast: Bool, lesson: TaughtLesson, homework: String?)] = try tx.records(
             """
-            select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id), subject, day,
-                case when due_on is null then homework end from lesson_record
+            (select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id) as place,
+                subject, day, number, topic, case when due_on is null then homework end as homework, true as is_last
+            from lesson_record
             where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
-            order by coalesce(group_id, class_id), subject, day desc, number desc
-            """, as: UUID.self, String.self, Day.self, String?.self)
-        {
-            homework[group, default: [:]][subject] = (given, text)
+            order by coalesce(group_id, class_id), subject, day desc, number desc)
+            union all
+            select coalesce(group_id, class_id), subject, day, number, topic, null, false from lesson_record
+            where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
+                and (topic is not null or homework is not null)
+            """
+        ) { row in
+            let lesson = try TaughtLesson(
+                day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"])
+            return try (group: row["place"], isLast: row["is_last"], lesson: lesson, homework: row["homework"])
+        }
+        for (group, isLast, lesson, text) in written {
+            if isLast {
+                homework[group, default: [:]][lesson.subject] = (lesson.day, text)
+            } else {
+                taught[group, default: []].append(lesson)
+            }
         }
         self.homework = homework
+        self.taught = taught
         let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
         let isComing: SQL = "not ended and \(isDue)"
         // A lesson's homework for a named day is a task like those beside it.
@@ -133,6 +155,16 @@ struct LessonMaterial: Sendable {
         guard let home = homes[child.id] else { return [] }
         return published.calendar(of: home, at: child.schoolID).unusualDays(from: day) { hours(of: child, on: $0) }
     }
+
+    /// The lessons of a child's class and groups that are written down, in their order.
+    func taught(to child: ChildRecord) -> [TaughtLesson] {
+        let places: [UUID] = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        return places.flatMap { taught[$0] ?? [] }.sorted {
+            ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject)
+        }
+    }
+
+    func notes(about child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }
 
     func menu(of school: UUID, on day: Day) -> [MenuMeal] { published.menus[school]?[day] ?? [] }
 

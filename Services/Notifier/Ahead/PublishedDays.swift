@@ -17,15 +17,6 @@ struct PublishedDays: Sendable {
         let termStarts: Day?
     }
 
-    /// A note of absence.
-    struct Note: Sendable, Codable {
-        let from: Day
-        let until: Day
-        let lessons: WhenAbsenceIsTold.Lessons
-
-        func covers(_ number: Int, on day: Day) -> Bool { from <= day && day <= until && lessons.contains(number) }
-    }
-
     private struct Hours: Sendable, Codable {
         let holidays: [SchoolHolidays]
         let changedBells: [ChangedBells]
@@ -41,7 +32,7 @@ struct PublishedDays: Sendable {
         case calendar(SchoolDaysChanged)
         case hours(Hours)
         case menu(Menu)
-        case note(Note)
+        case note(AbsenceNote)
     }
 
     /// By class or group, oldest first.
@@ -49,11 +40,18 @@ struct PublishedDays: Sendable {
     /// By school and day.
     private(set) var menus: [UUID: [Day: [MenuMeal]]] = [:]
     /// By child.
-    private(set) var notes: [UUID: [Note]] = [:]
+    private(set) var notes: [UUID: [AbsenceNote]] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
 
-    init(of children: [ChildRecord], classes: [UUID], groups: [UUID], from day: Day, in tx: borrowing Transaction) throws {
+    /// How many days back notes are read: a letter tells of nothing older.
+    private static let memory: Int = 21
+
+    /// - Parameter earliest: from which day on the days are read, where that is before `day`.
+    init(
+        of children: [ChildRecord], classes: [UUID], groups: [UUID], from day: Day, earliest: Day? = nil,
+        in tx: borrowing Transaction
+    ) throws {
         let schools: [UUID] = Array(Set(children.map(\.schoolID)))
         let last: Day = day + WhatComes.reach
         let rows: [(owner: UUID, row: Row)] = try tx.records(
@@ -62,7 +60,8 @@ struct PublishedDays: Sendable {
                 'day', day, 'school', school_id, 'lessons', lessons, 'moves', coalesce(moves, '[]'),
                 'termName', term_name, 'termStarts', term_starts) as body
             from (
-                select * from class_day where class_id = any(\(classes + groups)) and day between \(day) and \(last)
+                select * from class_day where class_id = any(\(classes + groups))
+                    and day between \(earliest ?? day) and \(last)
                 union all
                 select later.* from unnest(\(classes)) as wanted (id) cross join lateral (
                     select * from class_day where class_id = wanted.id and day > \(day)
@@ -80,7 +79,8 @@ struct PublishedDays: Sendable {
             union all
             select 'note', child_id, null, jsonb_build_object(
                 'from', from_on, 'until', until_on, 'lessons', jsonb_build_object('first', first_lesson, 'last', last_lesson))
-            from absence_note where child_id = any(\(children.map(\.id))) and until_on > \(day) and not ended
+            from absence_note where child_id = any(\(children.map(\.id)))
+                and until_on > \(day - Self.memory) and not ended
             order by day
             """
         ) { row in
@@ -90,7 +90,7 @@ struct PublishedDays: Sendable {
                 case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
                 case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
                 case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
-                default: try .note(row["body", as: JSON<Note>.self].value)
+                default: try .note(row["body", as: JSON<AbsenceNote>.self].value)
                 }
             return (owner: try row["owner"], row: read)
         }

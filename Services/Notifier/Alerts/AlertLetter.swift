@@ -23,26 +23,41 @@ struct AlertLetter: Sendable {
     let unsubscribe: String
 
     init(_ told: [Notice], _ due: DueAlerts, site: String, token: UUID, _ words: Words) {
-        var order: [UUID] = []
-        for notice in told where !order.contains(notice.childID) { order.append(notice.childID) }
-        func name(_ child: UUID) -> String { due.children[child]?.name?.given ?? "" }
-        func line(_ notice: Notice) -> String {
-            words.lineWithValue(notice, isWoman: due.children[notice.childID]?.gender == .female)
-        }
-        kids = order.map { child in
-            Kid(
-                name: name(child),
-                lines: told.filter { $0.childID == child }.map {
-                    Line(time: words.time(of: $0) ?? words.format.date($0.day), line: line($0))
-                })
+        let reports: [(name: String, report: ChildReport)] = told.map(\.childID).withoutRepeats.map { id in
+            let child: ChildRecord? = due.children[id]
+            return (
+                child?.name?.given ?? "", ChildReport(alerts: told.filter { $0.childID == id }, about: child, words)
+            )
+        }.sorted { $0.report.weight < $1.report.weight }
+        kids = reports.map { name, report in
+            Kid(name: name, lines: report.matters.compactMap { Line($0, words) })
         }
         // BY-11: whom it is about stands first.
-        subject =
-            told.count == 1
-            ? "\(name(told[0].childID)): \(line(told[0]))"
-            : order.map(name).joined(separator: ", ") + ": " + words.trn(told.count, "%d piece of news", "%d pieces of news")
+        subject = reports.map { name, report in
+            "\(name): " + report.headlines.prefix(reports.count == 1 ? 2 : 1).joined(separator: "; ").shortened(to: 120)
+        }.joined(separator: ". ")
         home = site + "/"
         settings = site + "/notifier/subscription"
         unsubscribe = site + Unsubscribing.path(token, .alert)
+    }
+}
+
+extension AlertLetter.Line {
+    fileprivate init?(_ matter: Matter, _ words: Words) {
+        guard let last = matter.notices.last else { return nil }
+        let details: [String] = [matter.note, matter.topic.map { words.tr("topic «%@»", $0) }].compactMap(\.self)
+        self.init(
+            time: words.time(of: last) ?? words.format.date(last.day),
+            line: ([matter.text] + details.map(\.asSentence)).joined(separator: ". "))
+    }
+}
+
+extension ChildReport {
+    /// The report of some notices of one child, with nothing known beside them.
+    init(alerts told: [Notice], about child: ChildRecord?, _ words: Words) {
+        let today: Day = words.zone.day(of: told.map(\.at).max() ?? Date())
+        let background = Background(
+            childID: told.first?.childID ?? UUID(), isWoman: child?.gender == .female, today: today)
+        self.init(told, background, words)
     }
 }

@@ -34,7 +34,7 @@ extension AnnouncementPage {
         let isAsked = told.asksConfirmation && found.isTold
         self.init(
             title: told.title,
-            note: [visit.format.moment(told.publishedAt, now: visit.now), found.authors.line(told, visit)].joined(separator: " · "),
+            note: [visit.posted(told.publishedAt), found.authors.line(told, visit)].joined(separator: " · "),
             people: found.people, text: told.text,
             confirmation: isAsked && told.confirmedAt == nil
                 ? Routes.address("/notifier/announcements/{announcement}/confirmation", id) : nil,

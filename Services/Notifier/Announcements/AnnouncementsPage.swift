@@ -53,7 +53,7 @@ extension AnnouncementsPage {
         func row(_ one: Announcement, readers: Int? = nil) -> Row {
             Row(
                 id: one.id, title: one.title,
-                note: [visit.format.moment(one.publishedAt, now: visit.now), read.authors.line(one, visit)].joined(separator: " · "),
+                note: [visit.posted(one.publishedAt), read.authors.line(one, visit)].joined(separator: " · "),
                 address: Routes.address("/notifier/announcements/{announcement}", one.id), isNew: one.readAt == nil && readers == nil,
                 isWaiting: one.asksConfirmation && one.confirmedAt == nil && readers == nil,
                 readers: one.isWithdrawn

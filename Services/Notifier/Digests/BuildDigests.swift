@@ -147,7 +147,8 @@ extension Digests {
         return Written(
             guardian: guardian, content: content,
             letter: QueuedLetter(
-                id: .v7(at: now), personID: guardian.personID, kind: .digest, email: guardian.email, subject: content.subject, text: text,
+                id: .v7(at: now), personID: guardian.personID, kind: .digest, email: guardian.email,
+                subject: content.mailSubject, text: text,
                 html: styles.inlined(html), name: name.compactMap(\.self).joined(separator: "."), unsubscribeToken: token,
                 expiresAt: now.addingTimeInterval(Self.remembered), attempts: 1))
     }
@@ -165,7 +166,7 @@ extension Digests {
                     select t.*, 'queued', \(until), \(now)
                     from unnest(\(letters.map(\.letter.id)), \(letters.map(\.guardian.personID)),
                         \(letters.map(\.guardian.kind.rawValue)), \(letters.map(\.guardian.day)), \(letters.map(\.guardian.since)),
-                        \(letters.map(\.letter.email)), \(letters.map(\.letter.subject)), \(letters.map(\.content.count)),
+                        \(letters.map(\.letter.email)), \(letters.map(\.content.subject)), \(letters.map(\.content.count)),
                         \(letters.map { JSON($0.content) })) as t
                     on conflict do nothing returning id
                     """, as: UUID.self))

@@ -11,6 +11,8 @@ struct ChildWeek: Sendable {
             case there, missed, club
             /// It had not begun when the letter was written.
             case ahead
+            /// Neither the register, nor the gate, nor a note says anything of it.
+            case unknown
         }
 
         let day: Day
@@ -55,10 +57,12 @@ struct ChildWeek: Sendable {
     let coming: [Coming]
     /// The lessons of the days ahead that will not be held; empty without the diary.
     let cancelled: [(day: Day, lesson: LessonSlot)]
-    let notes: [WeekMaterial.Note]
+    /// Changed bells, holidays and the first day back.
+    let unusual: [UnusualDay]
+    let notes: [AbsenceNote]
     let account: ChildDay.Account?
-    /// Whether the reader may send a note of absence.
-    let tellsAbsence: Bool
+    /// Whether the reader may send a note of absence and write to the teachers.
+    let isRepresentative: Bool
 
     var isWoman: Bool { child.gender == .female }
     /// Whether the week has nothing to report; a timetable and a balance alone do not count.
@@ -86,32 +90,42 @@ struct ChildWeek: Sendable {
         // What his class was taught before he came to it was not his; what it was set for the days ahead is.
         let attended = records.filter { week.contains($0.day) && material.hadCome(record, by: $0.day) }
         taught = sharing.diary ? attended.filter { $0.topic != nil || $0.homework != nil } : []
+        let notes: [AbsenceNote] = sharing.attendance ? material.notes(of: record) : []
+        self.notes = notes
         let days = week.map { day in
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
-            return Self.day(day, lessons, records.filter { $0.day == day }, standing.filter { $0.day == day }, at: now, in: zone)
+            return Self.day(
+                day, lessons, records.filter { $0.day == day }, standing.filter { $0.day == day }, notes, at: now,
+                in: zone)
         }
         schoolDays = Set(days.filter { !$0.lessons.isEmpty }.map(\.day))
         self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
         subjects = Self.subjects(standing, own.averages, week: week)
         coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
         cancelled = sharing.diary ? material.ahead.flatMap { day in material.cancelled(of: record, on: day).map { (day, $0) } } : []
-        notes = sharing.attendance ? own.notes : []
+        unusual = material.unusualDays(of: record)
         account = sharing.money && modules.has(.wallet) ? own.account : nil
-        tellsAbsence = sharing.attendance && own.representatives.contains(reader)
+        isRepresentative = own.representatives.contains(reader)
     }
 
     /// Builds one day from the timetable and from recorded lessons, since imported days may have no timetable.
     private static func day(
-        _ day: Day, _ slots: [LessonSlot], _ records: [WeekMaterial.Record], _ notices: [Notice], at now: Date, in zone: SchoolZone
+        _ day: Day, _ slots: [LessonSlot], _ records: [WeekMaterial.Record], _ notices: [Notice],
+        _ notes: [AbsenceNote],
+        at now: Date, in zone: SchoolZone
     ) -> OneDay {
         let entries = notices.compactMap(\.attendance)
-        let missed = Set(entries.filter { $0.state != .late }.map(\.lessonNumber))
         let written = Set(records.filter { $0.topic != nil || $0.homework != nil }.map(\.number))
             .union(entries.map(\.lessonNumber)).union(notices.compactMap(\.mark?.lessonNumber))
         let lessons = slots.filter { !$0.isClub }
         let ahead = Set(lessons.filter { zone.date(day, $0.startsAt) > now }.map(\.number))
         let held = written.filter(lessonNumbers.contains).union(lessons.map(\.number)).sorted().map { number -> OneDay.Lesson in
-            missed.contains(number) ? .missed : ahead.contains(number) ? .ahead : .there
+            let presence = LessonPresence(
+                number: number, lessons.first { $0.number == number }, on: day, isWritten: written.contains(number),
+                notices,
+                notes, in: zone)
+            if presence == .missed { return .missed }
+            return ahead.contains(number) ? .ahead : presence == .there ? .there : .unknown
         }
         let meetings = Set(notices.compactMap(\.mark?.lessonNumber)).count { !lessonNumbers.contains($0) }
         let doors = notices.filter { $0.kind == .entered || $0.kind == .left }
@@ -165,12 +179,21 @@ struct ChildWeek: Sendable {
         return (works + homework + extra).filter { material.ahead.contains($0.day) }.sorted { $0.day < $1.day }
     }
 
-    /// Missed lessons that have neither a reason from the school nor a note from the family.
-    var unexplained: [Notice] {
-        standing.filter { notice in
-            guard let entry = notice.attendance, entry.state == .absent else { return false }
-            return !notes.contains { $0.covers(entry.lessonNumber, on: notice.day) }
+    /// Money for fewer school days than these will not last the next week.
+    private static let daysToLast: Int = 5
+
+    func report(sentOn day: Day, _ words: Words) -> ChildReport {
+        let background = ChildReport.Background(
+            childID: child.id, isWoman: isWoman, today: day, mayTopUp: account != nil,
+            isRepresentative: isRepresentative, notes: notes,
+            funds: account.map { ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast) },
+            taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) })
+        var plans: [Matter] = unusual.map { Matter.calendar($0, leads: true, words) }
+        plans += cancelled.map(\.day).withoutRepeats.compactMap { day in
+            Matter.cancellation(of: cancelled.filter { $0.day == day }.map(\.lesson), on: day, beside: notices, words)
         }
+        plans += coming.filter(\.isWork).map { Matter.work($0.text, in: $0.subject, on: $0.day, leads: true, words) }
+        return ChildReport(notices.filter { !$0.repeatsCalendar }, background, plans: plans, words)
     }
 }
 

@@ -17,12 +17,27 @@ struct LetterContent: Sendable, Codable {
         let tone: Tone
         /// Whom a line for staff names.
         var childID: UUID?
+        /// In small letters below the line; `note` is what a teacher wrote.
+        var detail: String?
+        var link: LetterWeek.Link?
     }
 
     /// Lines that belong together, with what they are: «Marks».
     struct Group: Sendable, Codable {
         let title: String
         let lines: [Line]
+    }
+
+    /// A child's report as a letter shows it. The weekly letter has forms of its own for all after `coming`.
+    struct Told: Sendable, Codable {
+        let actions: [LetterWeek.Action]
+        let unusual: [Line]
+        let coming: [Line]
+        var marks: [Line] = []
+        var topics: [LetterWeek.Item] = []
+        var others: [Line] = []
+        /// Meals, purchases and top-ups in a sentence.
+        var spent: String?
     }
 
     struct Kid: Sendable, Codable {
@@ -36,7 +51,7 @@ struct LetterContent: Sendable, Codable {
         let balance: String?
         let balanceNote: String
         let isAlarm: Bool
-        /// What asks for somebody first, then marks by subject, then the day as it went.
+        /// The whole report as a list, for programs; what a letter shows that was stored without `told`.
         let groups: [Group]
         let homeworkTitle: String?
         let homework: String
@@ -44,12 +59,14 @@ struct LetterContent: Sendable, Codable {
         let files: [File]?
         /// The homework subject by subject; nil in weekly letters, and in those from before it was kept.
         var tasks: [LetterWeek.Item]?
-        /// The lessons of the next school day that will not be held, as far as no line of a daily letter tells of them.
+        /// The next school day's cancelled lessons, in letters stored without `told`.
         var cancelled: [String]?
         /// The picture of a daily letter.
         var line: LetterLine?
         /// What a weekly letter shows. The fields above then say the same as a list, for programs.
         var week: LetterWeek?
+        var lead: Lead?
+        var told: Told?
     }
 
     /// A file of the homework, by the name that its teacher gave it.
@@ -69,6 +86,7 @@ struct LetterContent: Sendable, Codable {
         let asksConfirmation: Bool
     }
 
+    /// Whom and which days it is about, and nothing that happened: the cabinet lists it whatever has been closed since.
     var subject: String
     let heading: String
     var preview: String
@@ -79,6 +97,8 @@ struct LetterContent: Sendable, Codable {
     var announced: [Announced]?
     /// What the school asks of the reader of a weekly letter; nil in letters from before it was told.
     var actions: [LetterWeek.Action]?
+    /// What the school itself has to say, where that may lead.
+    var lead: Lead?
     let school: String
     /// Why it comes: «the evening letter, 19:00».
     let occasion: String
@@ -99,19 +119,16 @@ struct LetterContent: Sendable, Codable {
             switch material.days {
             case nil: continue
             case .day(let days):
-                guard !changed.isEmpty else { continue }
-                let next = days.lessons.days(of: child.record).first { $0.day == days.lessons.nextSchoolDay(of: child.record) }
-                var kid = Kid(ChildDay(child.record, for: child.sharing, at: now, from: days), changed, homeworkFor: next?.day, own)
-                if let next, child.sharing.diary {
-                    kid.cancelled = days.lessons.own(next.lessons, of: child.record.id).filter { lesson in
-                        lesson.isCancelled && !changed.contains { $0.lesson?.id == lesson.lessonID }
-                    }.map { own.tr("Lesson %@ on %@ is cancelled: %@", $0.number, own.format.date(next.day), $0.subject) }.withoutRepeats
-                }
+                let story = ChildDay(child.record, for: child.sharing, at: now, from: days)
+                let isLegal = days.representatives(of: child.record.id).contains(guardian.personID)
+                let kid = Kid(
+                    story, changed, since: guardian.since, isRepresentative: isLegal, isAlone: children.count == 1, own)
+                guard let kid else { continue }
                 kids.append(kid)
             case .week(let days):
                 let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
                 guard !week.isEmpty else { continue }
-                kids.append(Kid(week, sentOn: day, own))
+                kids.append(Kid(week, sentOn: day, isAlone: children.count == 1, own))
                 schoolDays.formUnion(week.schoolDays)
             }
             count += changed.count
@@ -124,7 +141,8 @@ struct LetterContent: Sendable, Codable {
         func path(_ one: Announcement) -> String { Routes.address("/notifier/announcements/{announcement}", one.id) }
         self.announced = announced.map {
             Announced(
-                title: $0.title, time: words.format.moment($0.publishedAt, now: now), text: $0.text, path: path($0),
+                title: $0.title, time: words.tr("posted %@", words.moment($0.publishedAt)), text: $0.text,
+                path: path($0),
                 asksConfirmation: $0.asksConfirmation)
         }
         actions = material.unconfirmed(by: guardian.personID).filter { guardian.kind == .weekly && guardian.hears(of: $0.schoolID) }.map {
@@ -144,13 +162,19 @@ struct LetterContent: Sendable, Codable {
         let week = guardian.week?.filter { $0.weekday <= 5 || schoolDays.contains($0) } ?? []
         let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
         heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
-        // BY-11: whom it is about stands first, so that it can be read from the list of letters.
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
-        preview = (announced.map(\.title) + kids.map { "\($0.childName): \($0.preview)" } + staff.suffix(2).map(\.line)).joined(separator: ". ")
+        let unconfirmed = (actions ?? []).map(\.text) + announced.filter(\.asksConfirmation).map(\.title)
+        if let title = unconfirmed.first {
+            lead = Lead([words.tr("Confirm that you have read «%@»", title)], weight: .confirmation, isAlone: false)
+        } else if let title = announced.last?.title, kids.isEmpty, comings.isEmpty {
+            lead = Lead([words.tr("The school announces: %@", title)], weight: .other, isAlone: false)
+        }
+        preview = ""
         school = material.schools(of: children, and: comings)
         let hour = choice.sendAt.text
         let daily = choice.sendAt.minutes < 16 * 60 ? words.tr("the letter of the day, %@", hour) : words.tr("the evening letter, %@", hour)
         occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : daily
+        preview = (firstLines + announced.map(\.title) + staff.suffix(2).map(\.line)).joined(separator: ". ")
     }
 }
 
@@ -161,50 +185,24 @@ extension LetterContent.File {
 }
 
 extension LetterContent.Kid {
-    /// - Parameter next: the next school day. The child's next lesson is still today's while lessons last.
-    fileprivate init(_ story: ChildDay, _ changed: [Notice], homeworkFor next: Day?, _ words: Words) {
-        childID = story.child.id
-        sharing = story.sharing
-        childName = story.name
-        className = story.child.className?.text
-        status = words.status(of: story)
-        accent = story.child.accent
-        line = LetterLine(story.line, accent: story.child.accent, words)
-        let account = words.account(of: story)
-        balance = account.map { $0.whole + $0.rest }
-        balanceNote = account?.note ?? ""
-        isAlarm = account?.isAlarm ?? false
-        let works = story.works.map { ChildWeek.Coming(day: $0.day, subject: $0.lesson.subject, text: $0.lesson.work ?? "", isWork: true) }
-        groups = LetterGroups(changed, works: works, on: story.day, isWoman: story.isWoman, words).all
-        let title = next.map { $0 == story.day + 1 ? words.tr("Homework for tomorrow") : words.tr("Homework for %@", words.format.date($0)) }
-        homeworkTitle = story.homework.isEmpty ? nil : title
-        homework = story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". ")
-        let files = story.homeworkFiles.map { task, file in LetterContent.File(file, of: task, for: story.child.id) }
-        self.files = files
-        var tasks = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
-        if !files.isEmpty { tasks.append(LetterWeek.Item(text: words.tr("Files:"), files: files)) }
-        self.tasks = tasks
-    }
-
-    fileprivate init(_ story: ChildWeek, sentOn day: Day, _ words: Words) {
-        let told = WeekWords(story, sentOn: day, words)
-        let week = told.letter
+    fileprivate init(_ story: ChildWeek, sentOn day: Day, isAlone: Bool, _ words: Words) {
+        let report = story.report(sentOn: day, words)
+        let worded = WeekWords(story, report, words)
+        let week = worded.letter
         self.week = week
         (childID, sharing, accent) = (story.child.id, story.sharing, story.child.accent)
         (childName, className) = (story.child.name?.given ?? story.child.accountNumber, story.child.className?.text)
-        status = told.status
+        status = worded.status
         (balance, balanceNote, isAlarm) = (week.purse?.balance, week.purse?.outlook ?? "", week.purse?.isAlarm ?? false)
-        groups = LetterGroups(story.notices, works: story.coming.filter(\.isWork), on: day, isWoman: story.isWoman, words).all
+        groups = report.groups(today: day, words)
         let given = story.coming.filter { !$0.isWork }
         let next = given.filter { $0.day == given.first?.day }
         homeworkTitle = next.first.map { words.tr("Homework for %@", words.format.date($0.day)) }
         homework = next.map { "\($0.subject): \($0.text)" }.joined(separator: ". ")
         files = next.flatMap(\.files).map { task, file in LetterContent.File(file, of: task, for: story.child.id) }
-    }
-
-    /// What a list of letters shows of the child beside the subject.
-    fileprivate var preview: String {
-        if let week, let summary = week.summary { return (week.actions.prefix(1).map(\.text) + [summary]).joined(separator: "; ") }
-        return groups.flatMap(\.lines).prefix(3).map { [$0.line, $0.value].filter { !$0.isEmpty }.joined(separator: " ") }.joined(separator: "; ")
+        lead = LetterContent.Lead(worded.clauses, weight: report.weight, isAlone: isAlone)
+        told = LetterContent.Told(
+            actions: week.actions, unusual: report.lines(today: day, words) { $0.rank == .unusual },
+            coming: report.lines(today: day, words) { $0.rank == .coming })
     }
 }

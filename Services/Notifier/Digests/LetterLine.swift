@@ -20,11 +20,13 @@ struct LetterLine: Sendable, Codable, Equatable {
     let doors: [Cell]
 
     /// Nil for a day without lessons and doors.
-    init?(_ line: DayLine, accent: Accent, _ words: Words) {
+    ///
+    /// - Parameter unknown: when the lessons begin of which nobody has said whether the child was there.
+    init?(_ line: DayLine, unknown: Set<TimeOfDay>, accent: Accent, _ words: Words) {
         guard !line.lessons.isEmpty || !line.doors.isEmpty else { return nil }
         marks = Self.row(
             line.marks.map { Label(at: $0.at, width: 2 + $0.value.count, text: $0.value, look: MarkValue.hasFailing($0.value) ? "z-alarm" : "z-1") })
-        course = Self.course(line, accent)
+        course = Self.course(line, unknown, accent)
         doors = Self.row(
             line.doors.map { door in
                 Label(at: door.at, width: 12, text: door.entered ? words.tr("in at %@", door.at.text) : words.tr("out at %@", door.at.text))
@@ -72,7 +74,7 @@ struct LetterLine: Sendable, Codable, Equatable {
     }
 
     /// The lessons; what was missed and what lies ahead look different, the way to school and back is a thin line.
-    private static func course(_ line: DayLine, _ accent: Accent) -> [Cell] {
+    private static func course(_ line: DayLine, _ unknown: Set<TimeOfDay>, _ accent: Accent) -> [Cell] {
         var cells: [Cell] = []
         var at = 0.0
         let ink = "z-there-\(accent.rawValue)"
@@ -100,7 +102,8 @@ struct LetterLine: Sendable, Codable, Equatable {
                 cell(upTo: to, "z-thick \(ink)")
             case .there:
                 let isAhead = !line.isOver && line.now.map { lesson.startsAt > $0 } ?? false
-                cell(upTo: to, "z-thick " + (isAhead ? "z-line" : lesson.isClub ? "z-club-\(accent.rawValue)" : ink))
+                let isOpen = isAhead || unknown.contains(lesson.startsAt)
+                cell(upTo: to, "z-thick " + (isOpen ? "z-line" : lesson.isClub ? "z-club-\(accent.rawValue)" : ink))
             }
         }
         thin(upTo: 100)

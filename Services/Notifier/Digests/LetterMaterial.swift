@@ -58,7 +58,7 @@ struct LetterMaterial: Sendable {
         } else {
             changes = Dictionary(
                 grouping: try Notice.changes(of: children.map(\.id), after: since, upTo: until, in: tx), by: \.notice.childID)
-            days = .day(try DayMaterial(of: children, on: day, in: tx))
+            days = .day(try DayMaterial(of: children, on: day, lettersTo: guardians.map(\.personID), in: tx))
         }
         staffRoles = try Directory.roles(of: Set(guardians.filter(\.hasRoles).map(\.personID)), in: tx).filter { !$0.value.isEmpty }
         let staffSchools = Array(Set(staffRoles.values.joined().map(\.schoolID)))

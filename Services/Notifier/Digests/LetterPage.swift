@@ -20,10 +20,12 @@ struct LetterPage: Page {
         let value: String?
         let isAlarm: Bool
         let isGood: Bool
+        let detail: String?
 
         init(_ line: LetterContent.Line) {
             (time, self.line, note) = (line.time, line.line, line.note)
             value = line.value.isEmpty ? nil : line.value
+            detail = line.detail
             (isAlarm, isGood) = (line.tone == .alarm, line.tone == .good)
         }
     }
@@ -90,7 +92,9 @@ extension LetterPage {
             return LetterContent(for: guardian, from: material, now: visit.now, visit.words(catalogue, zone: zone))
         }
         self.init(
-            title: content?.subject ?? visit.tr("The next letter"), occasion: visit.tr("So it would stand if it were sent now"), content,
+            title: content?.mailSubject ?? visit.tr("The next letter"),
+            occasion: visit.tr("So it would stand if it were sent now"),
+            content,
             visit.language,
             empty: content == nil ? .empty(visit.tr("Nothing to tell yet"), visit.tr("Without news no letter comes.")) : nil)
     }

@@ -12,6 +12,9 @@ struct LetterSheet: Encodable, Sendable {
         let tone: String
         /// The `colspan` of the text, which takes over the cells of a missing time or value.
         let span: Int
+        let detail: String?
+        let link: LetterWeek.Link?
+        let isAlarm: Bool
     }
 
     struct Group: Encodable, Sendable {
@@ -27,6 +30,7 @@ struct LetterSheet: Encodable, Sendable {
         let cancelled: [String]
         let homeworkTitle: String?
         let tasks: [LetterWeek.Item]
+        let topics: [LetterWeek.Item]
     }
 
     /// A day's column of the week's chart, with each bar's CSS class in the child's accent colour.
@@ -40,6 +44,8 @@ struct LetterSheet: Encodable, Sendable {
         let className: String?
         let status: String
         let accent: String
+        let unusual: [Line]
+        let coming: [Line]
         let daily: DayPart?
         let weekly: LetterWeek?
         let picture: [Column]
@@ -70,7 +76,7 @@ struct LetterSheet: Encodable, Sendable {
     let subject: String
     let heading: String
     let preview: String
-    /// Each child's week in a sentence.
+    /// Each child's day or week in a sentence, the weightiest first.
     let summaries: [Lead]
     /// What waits for the reader.
     let actions: [Lead]
@@ -88,12 +94,16 @@ struct LetterSheet: Encodable, Sendable {
     let occasion: String
 
     init(content: LetterContent, language: Language, site: String, unsubscribe: String?) {
-        (subject, heading, preview) = (content.subject, content.heading, content.preview)
-        summaries = content.kids.compactMap { kid in
+        (subject, heading, preview) = (content.mailSubject, content.heading, content.preview)
+        let leads: [Lead] = content.leads.map { kid, lead in
+            Lead(childName: kid?.childName, accent: kid?.accent.rawValue ?? "", text: lead.sentence)
+        }
+        let stored: [Lead] = content.kids.compactMap { kid in
             kid.week?.summary.map { Lead(childName: kid.childName, accent: kid.accent.rawValue, text: $0) }
         }
-        var actions = content.kids.flatMap { kid in
-            (kid.week?.actions ?? []).map {
+        summaries = leads.isEmpty ? stored : leads
+        var actions = content.kids.sorted { $0.lead?.weight ?? 0 < $1.lead?.weight ?? 0 }.flatMap { kid in
+            (kid.told?.actions ?? kid.week?.actions ?? []).map {
                 Lead(childName: kid.childName, accent: kid.accent.rawValue, text: $0.text, note: $0.note, link: $0.link)
             }
         }
@@ -113,6 +123,8 @@ struct LetterSheet: Encodable, Sendable {
 extension LetterSheet.Kid {
     fileprivate init(_ kid: LetterContent.Kid) {
         (childName, className, status, accent, weekly) = (kid.childName, kid.className, kid.status, kid.accent.rawValue, kid.week)
+        unusual = (kid.told?.unusual ?? []).map(LetterSheet.Line.init)
+        coming = (kid.told?.coming ?? []).map(LetterSheet.Line.init)
         daily = kid.week == nil ? LetterSheet.DayPart(kid) : nil
         picture = (kid.week?.columns ?? []).map { column in
             let looks = column.bars.map { ["there", "club"].contains($0) ? "z-\($0)-\(kid.accent.rawValue)" : "z-\($0)" }
@@ -125,12 +137,17 @@ extension LetterSheet.Kid {
 extension LetterSheet.DayPart {
     fileprivate init(_ kid: LetterContent.Kid) {
         picture = kid.line
-        purse = kid.balance.map {
-            LetterWeek.Purse(
-                balance: $0, isAlarm: kid.isAlarm, outlook: kid.balanceNote.isEmpty ? nil : kid.balanceNote, spent: nil,
-                topUpPath: kid.isAlarm ? KidView.topUpPath(of: kid.childID) : nil)
+        let spent: String? = kid.told?.spent
+        let account = LetterWeek.Purse(
+            balance: kid.balance, isAlarm: kid.isAlarm, outlook: kid.balanceNote.isEmpty ? nil : kid.balanceNote,
+            spent: spent, topUpPath: kid.isAlarm ? KidView.topUpPath(of: kid.childID) : nil)
+        purse = kid.balance == nil && spent == nil ? nil : account
+        let shown: [LetterContent.Group] =
+            kid.told.map { [.init(title: "", lines: $0.marks + $0.others)] } ?? kid.groups
+        groups = shown.filter { !$0.lines.isEmpty }.map {
+            LetterSheet.Group(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init))
         }
-        groups = kid.groups.map { LetterSheet.Group(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init)) }
+        topics = kid.told?.topics ?? []
         cancelled = kid.cancelled ?? []
         homeworkTitle = kid.homeworkTitle
         tasks = kid.tasks ?? [LetterWeek.Item(text: kid.homework, files: kid.files ?? [])]
@@ -141,6 +158,9 @@ extension LetterSheet.Line {
     fileprivate init(_ said: LetterContent.Line) {
         (time, line, value, note) = (said.time, said.line, said.value, said.note)
         tone = said.tone == .alarm ? "z-alarm" : said.tone == .good ? "z-good" : "z-1"
+        detail = said.detail
+        link = said.link
+        isAlarm = said.tone == .alarm
         span = 1 + (said.time == nil ? 1 : 0) + (said.value.isEmpty ? 1 : 0)
     }
 }

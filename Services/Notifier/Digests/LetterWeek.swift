@@ -18,7 +18,7 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let name: String
         let entered: String?
         let isLate: Bool
-        /// The style of a bar for each lesson: `there`, `missed`, `club` or `ahead`.
+        /// The style of a bar for each lesson: `there`, `missed`, `unknown`, `club` or `ahead`.
         let bars: [String]
         let left: String?
         /// The column described in words, for the plain-text e-mail.
@@ -84,10 +84,10 @@ struct LetterWeek: Sendable, Codable, Equatable {
     let actions: [Action]
     let columns: [Column]
     let legend: String
-    /// Above the averages: «средний, 2 четверть».
+    /// Above the averages: «средний балл, 2-я четверть».
     let averageTitle: String?
     let subjects: [Subject]
-    /// Marks of periods and years.
+    /// Marks of periods and years, in letters stored without a report.
     let results: [Item]
     /// The week's lesson topics of the subjects without a mark.
     let topics: [Item]

@@ -25,23 +25,10 @@ struct WeekMaterial: Sendable {
         let files: [HomeworkFile]
     }
 
-    /// A note of absence.
-    struct Note: Sendable, Codable {
-        let from: Day
-        let until: Day
-        let first: Int?
-        let last: Int?
-
-        func covers(_ number: Int, on day: Day) -> Bool {
-            from <= day && day <= until && WhenAbsenceIsTold.Lessons(first: first, last: last).contains(number)
-        }
-    }
-
     /// The stored data of one child.
     struct Own: Sendable {
         var account: ChildDay.Account?
         var averages: [SubjectAverage] = []
-        var notes: [Note] = []
         var tasks: [Task] = []
         /// Those of the readers who may send a note of absence.
         var representatives: [UUID] = []
@@ -56,6 +43,9 @@ struct WeekMaterial: Sendable {
     private let earlierGroups: [UUID: [UUID: String]]
     /// By child, his first day in the present class, where he has been in another.
     private let moves: [UUID: Day]
+    /// The day on which the letters are sent.
+    private let day: Day
+    private let published: PublishedDays
     /// The timetable's lessons, by class or club and by day.
     private let lessons: [UUID: [Day: [LessonSlot]]]
     /// The lesson records by group; a whole class counts as a group.
@@ -64,6 +54,7 @@ struct WeekMaterial: Sendable {
 
     init(of children: [ChildRecord], week: ClosedRange<Day>, sentOn day: Day, to readers: [UUID], in tx: borrowing Transaction) throws {
         self.week = week
+        self.day = day
         let first = week.lowerBound
         let from = week.upperBound + 1
         let until = day + 7
@@ -74,13 +65,10 @@ struct WeekMaterial: Sendable {
         let classes = Array(Set(children.compactMap(\.classID)))
         let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
         // The week before too: its homework may be for a lesson that is still to come.
-        let lessons: [UUID: [Day: [LessonSlot]]] = try tx.rows(
-            """
-            select class_id, day, lessons from class_day where class_id = any(\(classes + groupIDs)) and day between \(first - 7) and \(until)
-            """, as: UUID.self, Day.self, JSON<[LessonSlot]>.self
-        ).reduce(into: [:]) { found, row in
-            let (place, day, slots) = row
-            found[place, default: [:]][day] = slots.value
+        published = try PublishedDays(
+            of: children, classes: classes, groups: groupIDs, from: day, earliest: first - 7, in: tx)
+        let lessons: [UUID: [Day: [LessonSlot]]] = published.days.mapValues { days in
+            Dictionary(days.map { ($0.day, $0.lessons) }) { $1 }
         }
         self.lessons = lessons
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
@@ -101,11 +89,11 @@ struct WeekMaterial: Sendable {
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
-        own = try Self.own(of: children, groups, week: week, ahead: from...until, sentOn: day, readers: readers, in: tx)
+        own = try Self.own(of: children, groups, ahead: from...until, sentOn: day, readers: readers, in: tx)
     }
 
     private static func own(
-        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], week: ClosedRange<Day>, ahead: ClosedRange<Day>,
+        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], ahead: ClosedRange<Day>,
         sentOn day: Day, readers: [UUID], in tx: borrowing Transaction
     ) throws -> [UUID: Own] {
         let places = children.flatMap { child in (groups[child.id] ?? [:]).keys.map { (child: child.id, group: $0) } }
@@ -113,8 +101,6 @@ struct WeekMaterial: Sendable {
             """
             with legal as materialized (select * from \(Directory.representatives) r where r.guardian_id = any(\(readers)))
             select c.id, a.balance_kopecks, a.held_kopecks, (select averages from child_average where child_id = c.id) as averages,
-                (select jsonb_agg(jsonb_build_object('from', from_on, 'until', until_on, 'first', first_lesson, 'last', last_lesson))
-                from absence_note where child_id = c.id and not ended and until_on >= \(week.lowerBound - 7)) as notes,
                 (select jsonb_agg(
                     jsonb_build_object('id', t.id, 'subject', t.subject, 'text', t.body, 'due', t.due_on, 'files', t.files)
                     order by t.id)
@@ -142,7 +128,7 @@ struct WeekMaterial: Sendable {
                         forecast: MoneyForecast(free: $0 - held, purchases: purchases, today: day))
                 },
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
-                notes: row["notes", as: JSON<[Note]>?.self]?.value ?? [], tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
+                tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
                 representatives: row["representatives"])
             return (try row["id"], own)
         }
@@ -150,6 +136,18 @@ struct WeekMaterial: Sendable {
     }
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
+
+    func notes(of child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }
+
+    /// Changed bells, holidays and the first day back, of the days ahead.
+    func unusualDays(of child: ChildRecord) -> [UnusualDay] {
+        guard let classID = child.classID else { return [] }
+        return published.calendar(of: classID, at: child.schoolID).unusualDays(from: day) { day in
+            let held: [LessonSlot] = lessons(of: child, on: day).filter { !$0.isClub }
+            guard let begins = held.first?.startsAt, let ends = held.map(\.endsAt).max() else { return nil }
+            return (begins, ends)
+        }.filter { $0.bellsDay.map(ahead.contains) ?? true }
+    }
 
     /// Returns whether the child had joined the present class by a day.
     func hadCome(_ child: ChildRecord, by day: Day) -> Bool { moves[child.id].map { $0 <= day } ?? true }

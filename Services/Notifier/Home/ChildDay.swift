@@ -34,6 +34,12 @@ struct ChildDay: Sendable {
     let absences: [WhenAbsenceIsTold.Lessons]
     /// The day within a week on which the next note begins; for the same readers as `absences`.
     let comingAbsence: Day?
+    /// The notes of the last weeks; nil for whom `absences` is always empty.
+    let notes: [AbsenceNote]?
+    /// The lessons that are written down, of earlier days too in a letter; empty without the diary.
+    let taught: [TaughtLesson]
+    /// The numbers of the day's lessons that are written down.
+    let writtenLessons: Set<Int>
     /// What the child has at his school, its clubs included.
     let lessons: [LessonSlot]
     /// Programmes of other organisations. The school's gates say nothing about them.
@@ -79,6 +85,10 @@ struct ChildDay: Sendable {
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
         absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
         comingAbsence = sharing.attendance && !sharing.isPupil ? material.comingAbsence(of: child.id) : nil
+        notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
+        let written = material.lessons.taught(to: child)
+        taught = sharing.diary ? written : []
+        writtenLessons = Set(written.filter { $0.day == day }.map(\.number))
         let days = material.lessons.days(of: child)
         let today = days.first { $0.day == day }
         // A child's clubs are part of his diary.
@@ -152,14 +162,16 @@ struct ChildDay: Sendable {
             lessons: timetable.map { lesson in
                 let attendance = lesson.isClub ? nil : absent[lesson.number]
                 let presence: DayLine.Lesson.Presence =
-                    attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed } ?? .there
+                    attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed }
+                    ?? (!lesson.isClub && self.attendance(of: lesson) == .missed ? .missed : .there)
                 return .init(from: lesson.startsAt, to: lesson.endsAt, isClub: lesson.isClub, presence: presence)
             },
             doors: notices.filter { $0.kind == .entered || $0.kind == .left }.map { .init(at: time($0.at), entered: $0.kind == .entered) },
             marks: notices.compactMap { notice in
-                guard let mark = notice.mark else { return nil }
+                // The result of a period belongs to no hour of the day.
+                guard let mark = notice.mark, let number = mark.lessonNumber else { return nil }
                 return .init(
-                    at: mark.lessonNumber.flatMap { middles[$0] } ?? time(notice.at), value: mark.value,
+                    at: middles[number] ?? time(notice.at), value: mark.value,
                     hasComment: mark.comment != nil || commented.contains(mark.subject))
             },
             sums: notices.compactMap { notice in

@@ -14,6 +14,7 @@ struct DayMaterial: Sendable {
         let purchases: [MoneyForecast.Purchase]
         let absences: [WhenAbsenceIsTold.Lessons]
         let comingAbsence: Day?
+        let representatives: [UUID]
     }
 
     let day: Day
@@ -34,9 +35,10 @@ struct DayMaterial: Sendable {
     ///   from the day itself unless one is named.
     /// - Parameter looksBack: whether `earlier(of:)` is filled.
     /// - Parameter isPast: a child may have been in another class then, and his present one may have held other children.
+    /// - Parameter readers: who get letters from it, which tell the topics of the days before too.
     init(
         of children: [ChildRecord], on day: Day, lowSince: Day? = nil, looksBack: Bool = false, isPast: Bool = false,
-        in tx: borrowing Transaction
+        lettersTo readers: [UUID] = [], in tx: borrowing Transaction
     ) throws {
         let ids = Array(Set(children.map(\.id)))
         self.day = day
@@ -45,17 +47,23 @@ struct DayMaterial: Sendable {
         notices = Dictionary(grouping: told.ofDay, by: \.childID)
         thresholds = told.thresholds
         waitingNotices = told.waiting
-        standings = try Self.standings(of: ids, on: day, in: tx)
-        lessons = try LessonMaterial(of: children, on: day, isPast: isPast, in: tx)
+        standings = try Self.standings(of: ids, on: day, readers: readers, in: tx)
+        lessons = try LessonMaterial(
+            of: children, on: day, isPast: isPast, topicsSince: readers.isEmpty ? nil : day - 7, in: tx)
         let schools = try Directory.schools(Array(Set(children.map(\.schoolID))), in: tx)
         zones = Dictionary(schools.map { ($0.id, $0.zone) }, uniquingKeysWith: { first, _ in first })
         modules = Dictionary(schools.map { ($0.id, ConnectedModules($0.modules)) }, uniquingKeysWith: { first, _ in first })
     }
 
-    private static func standings(of children: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: Standing] {
+    private static func standings(of children: [UUID], on day: Day, readers: [UUID], in tx: borrowing Transaction)
+        throws -> [UUID: Standing]
+    {
         let rows = try tx.records(
             """
-            select wanted.id, a.balance_kopecks, a.held_kopecks, a.daily_limit_kopecks, a.spent_kopecks, a.day,
+            with legal as materialized (
+                select * from \(Directory.representatives) r where r.guardian_id = any(\(readers)))
+            select wanted.id, array(select guardian_id from legal where child_id = wanted.id) as representatives,
+                a.balance_kopecks, a.held_kopecks, a.daily_limit_kopecks, a.spent_kopecks, a.day,
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
                 \(StoredFacts.recentPurchases(of: "wanted.id", upTo: day)) as purchases
@@ -70,7 +78,7 @@ struct DayMaterial: Sendable {
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
             let standing = try Standing(
                 account: account, purchases: row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value,
-                absences: absences, comingAbsence: row["coming_absence"])
+                absences: absences, comingAbsence: row["coming_absence"], representatives: row["representatives"])
             return try (row["id"], standing)
         }
         return Dictionary(rows, uniquingKeysWith: { first, _ in first })
@@ -79,6 +87,8 @@ struct DayMaterial: Sendable {
     func notices(of child: UUID) -> [Notice] { notices[child] ?? [] }
     func earlier(of child: UUID) -> [Notice] { earlier[child] ?? [] }
     func absences(of child: UUID) -> [WhenAbsenceIsTold.Lessons] { standings[child]?.absences ?? [] }
+    /// Those of the letters' readers who are a child's legal representatives.
+    func representatives(of child: UUID) -> [UUID] { standings[child]?.representatives ?? [] }
     func comingAbsence(of child: UUID) -> Day? { standings[child]?.comingAbsence }
 
     func whatComes(to child: ChildRecord, for sharing: Sharing) -> WhatComes {

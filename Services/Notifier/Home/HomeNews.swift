@@ -24,7 +24,7 @@ extension HomeNews {
         let open = try Announcement.open(for: audiences, by: reader, on: visit.today, in: tx)
         let announced = (open.filter(\.asksConfirmation) + open.filter { !$0.asksConfirmation }).prefix(maximumShown).map {
             HomeNews(
-                title: $0.title, note: visit.format.moment($0.publishedAt, now: visit.now),
+                title: $0.title, note: visit.posted($0.publishedAt),
                 address: Routes.address("/notifier/announcements/{announcement}", $0.id),
                 isWaiting: $0.asksConfirmation)
         }

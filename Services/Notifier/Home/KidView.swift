@@ -23,6 +23,8 @@ struct KidView: Encodable, Sendable {
         let isRemark: Bool
         /// What can be done about it.
         let link: Link?
+        /// Its reason, what follows from it, or the lesson's topic.
+        let detail: String?
     }
 
     struct Link: Encodable, Sendable {
@@ -86,7 +88,6 @@ struct KidView: Encodable, Sendable {
         childName = day.name
         className = day.child.className?.text
         accent = day.child.accent.rawValue
-        let isWoman = day.isWoman
         let told = Self.dayInWords(day, words)
         dayLine = day.line.svg(
             id: "dl-\(day.child.id.text)", title: words.tr("The line of the day: %@, %@", day.name, format.longDate(day.day)),
@@ -115,17 +116,9 @@ struct KidView: Encodable, Sendable {
         }
 
         mealsPath = day.isToday && day.sharing.meals && !day.isExcused && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
-        log = day.notices.map { notice in
-            let mark = notice.mark
-            let amount = day.showsAmounts || notice.kind == .topUp ? notice.listedAmount : nil
-            let sum = notice.kind == .purchase ? amount.map { format.money(-$0) } : notice.kind == .topUp ? amount.map { format.signed($0) } : nil
-            return Row(
-                time: format.time(notice.at), shownTime: words.time(of: notice),
-                line: words.line(notice, isWoman: isWoman, showsMoney: day.showsAmounts),
-                mark: mark.map { MarkValue.plain($0.value) }, shownMark: mark?.value, markNote: mark?.comment != nil,
-                isTwo: mark.map { MarkValue.hasFailing($0.value) } == true, sum: sum, isPlus: notice.kind == .topUp,
-                isRemark: notice.kind == .remark, link: Self.link(notice, of: day, words))
-        }
+        // Of equal weight, the newest stands first.
+        log = ChildReport(day.notices, day.background, words).matters.reversed().sorted { $0.weight < $1.weight }
+            .compactMap { Row($0, words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
             : day.sharing.attendance && !day.isExcused && !day.lessons.isEmpty
@@ -146,24 +139,27 @@ struct KidView: Encodable, Sendable {
         brief = KidBrief(day, dayInWords: told, diary: diaryPath, words)
     }
 
-    private static func link(_ notice: Notice, of day: ChildDay, _ words: Words) -> Link? {
-        switch notice.facts {
-        case .refusal(_, _, .notEnoughMoney, _) where day.account != nil: Link(title: words.tr("Top up"), path: topUpPath(of: day.child.id))
-        case .complaintAnswer(let sale, _, _) where day.sharing.purchases:
-            Link(title: words.tr("The purchase"), path: Routes.address("/canteen/children/{child}/purchases/{sale}", day.child.id, sale))
-        case .shrinkingCertificate: Link(title: words.tr("Choose a programme"), path: "/journal/programmes")
-        case .certificate(.splitWaits(_, _, let contract)):
-            Link(title: words.tr("Answer"), path: Routes.address("/journal/children/{child}/contracts/{contract}", day.child.id, contract))
-        case .certificate:
-            Link(title: words.tr("The certificate"), path: Routes.address("/journal/children/{child}/certificate", day.child.id))
-        case .enrolment, .prolongationReminder: Link(title: words.tr("Contracts"), path: "/journal/contracts")
-        default: nil
-        }
-    }
-
     static func topUpPath(of child: UUID) -> String { Routes.address("/ledger/children/{child}/top-up", child) }
 
     private static func capital(_ text: String) -> String { text.prefix(1).uppercased() + text.dropFirst() }
+}
+
+extension KidView.Row {
+    /// Nil for a matter without a notice.
+    fileprivate init?(_ matter: Matter, _ words: Words) {
+        guard let last = matter.notices.last else { return nil }
+        let mark: Notice.Mark? = matter.only?.mark
+        let amount: Money? = matter.value == nil ? nil : matter.only?.listedAmount
+        let isTopUp: Bool = matter.only?.kind == .topUp
+        let details: [String] = [matter.note, matter.topic.map { words.tr("topic «%@»", $0) }].compactMap(\.self)
+        self.init(
+            time: words.format.time(last.at), shownTime: words.time(of: last), line: matter.line,
+            mark: mark.map { MarkValue.plain($0.value) }, shownMark: mark?.value, markNote: mark?.comment != nil,
+            isTwo: mark.map { MarkValue.hasFailing($0.value) } == true,
+            sum: amount.map { isTopUp ? words.format.signed($0) : words.format.money(-$0) }, isPlus: isTopUp,
+            isRemark: matter.weight == .remark, link: matter.link.map { KidView.Link(title: $0.title, path: $0.path) },
+            detail: details.isEmpty ? nil : details.joined(separator: "; "))
+    }
 }
 
 /// The family's home: all children side by side.

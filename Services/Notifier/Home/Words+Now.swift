@@ -47,13 +47,6 @@ extension Words {
     /// «кабинет 12», but «Малый зал».
     func room(_ name: String) -> String { name.first?.isNumber == true ? tr("room %@", name) : name }
 
-    /// «алгебра», «история России»; «ИЗО», «Python» and «Россия — мои горизонты» keep their capital.
-    func subjectInSentence(_ subject: String) -> String {
-        let word = subject.prefix { $0.isLetter }
-        let isCommon = word.count > 1 && word.dropFirst().allSatisfy { $0.isLowercase && !$0.isASCII } && word != "Россия"
-        return isCommon ? subject.prefix(1).lowercased() + subject.dropFirst() : subject
-    }
-
     /// Returns the timeline's caption about the current or next lesson; empty unless the day is today.
     func caption(of day: ChildDay) -> String {
         guard day.isToday, let last = day.timetable.last else { return "" }

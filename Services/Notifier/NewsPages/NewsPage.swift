@@ -64,7 +64,7 @@ extension NewsPage {
             rows: shown.map { one in
                 Row(
                     id: one.id, title: one.title,
-                    note: [one.publisher.name, visit.format.moment(one.publishedAt, now: visit.now)].joined(separator: " · "),
+                    note: [one.publisher.name, visit.posted(one.publishedAt)].joined(separator: " · "),
                     lead: Self.lead(one.text), address: Routes.address("/notifier/news/{news}", one.id))
             },
             earlier: stories.count > NewsStory.page

@@ -24,7 +24,7 @@ extension StoryPage {
         let (story, isOwn) = try await database.read { try Self.found(id, for: visit.viewer, in: $0) }
         self.init(
             title: story.title,
-            note: [story.publisher.name, visit.format.moment(story.publishedAt, now: visit.now)].joined(separator: " · "),
+            note: [story.publisher.name, visit.posted(story.publishedAt)].joined(separator: " · "),
             text: story.text,
             withdrawal: isOwn && !story.isWithdrawn
                 ? Confirmation(

@@ -31,10 +31,11 @@ struct Words: Sendable {
     /// - Parameter isWoman: how Russian says «came»; nil for unknown.
     func line(_ notice: Notice, isWoman: Bool, showsMoney: Bool) -> String {
         switch notice.facts {
-        case .entered(let place): return joined(isWoman ? tr("She came in") : tr("He came in"), place)
-        case .left(let place): return joined(isWoman ? tr("She went out") : tr("He went out"), place)
+        case .entered(let place): return (isWoman ? tr("She came in") : tr("He came in")) + inBrackets(place)
+        case .left(let place): return (isWoman ? tr("She went out") : tr("He went out")) + inBrackets(place)
         case .mark(let mark):
-            return joined(mark.subject, mark.work) + (mark.previousValue.map { "; " + tr("corrected from %@ to %@", $0, mark.value) } ?? "")
+            return joined(mark.subject, mark.lessonNumber == nil ? mark.work.map(period) : mark.work)
+                + (mark.previousValue.map { "; " + tr("corrected from %@ to %@", $0, mark.value) } ?? "")
         case .attendance(let attendance) where attendance.state == .late:
             return "\(attendance.subject): " + (attendance.minutesLate.map { tr("late by %@ min", $0) } ?? tr("late"))
         case .attendance(let attendance):
@@ -97,7 +98,9 @@ struct Words: Sendable {
     /// The same with the mark or the sum that a list shows beside it: for an alert, which has no such place.
     func lineWithValue(_ notice: Notice, isWoman: Bool) -> String {
         let sum = notice.listedAmount.map { notice.kind == .topUp ? format.signed($0) : format.money($0) }
-        return line(notice, isWoman: isWoman, showsMoney: true) + ((notice.mark?.value ?? sum).map { ": \($0)" } ?? "")
+        // A correction names its mark itself.
+        let mark = notice.mark.flatMap { $0.previousValue == nil ? $0.value : nil }
+        return line(notice, isWoman: isWoman, showsMoney: true) + ((mark ?? sum).map { ": \($0)" } ?? "")
     }
 
     /// «хватит на 12 учебных дней».

@@ -114,7 +114,7 @@ import Web
         let absence = Notice.Facts.attendance(Notice.Attendance(subject: "Химия", lessonNumber: 1, state: .absent))
         try await tell(notice(.v7(), absence, .attendance, version: 1), mark("2", version: 1), at: 0)
         let told = try await sent(at: 61)
-        #expect(told.count == 2 && told.allSatisfy { $0.contains("Химия") && !$0.contains("Алгебра") })
+        #expect(told.count == 2 && told.allSatisfy { $0.lowercased().contains("химия") && !$0.lowercased().contains("алгебра") })
         #expect(try await sent(at: 700).count { $0.contains("Алгебра") } == 2)
     }
 }

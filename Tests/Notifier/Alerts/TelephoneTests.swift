@@ -109,7 +109,7 @@ extension PushServer {
             #expect(last.ttl > 0 && last.ttl <= 3600)
             #expect(last.urgency == "high")
             #expect(last.content.title == "Маша")
-            #expect(last.content.text.hasPrefix("Вошла, главный вход, "))
+            #expect(last.content.text.hasPrefix("Вошла в школу (главный вход), "))
             #expect(last.content.path == "/notifier/children/\(child.id.text)/day")
             #expect(try await browser.get(last.content.path).status == .ok)
         }
@@ -259,7 +259,7 @@ extension PushServer {
             for one in all {
                 #expect(one.phone == "+79990000714")
                 #expect(one.kind == "passages")
-                #expect(one.text?.hasPrefix("Маша: Вошла, главный вход") == true)
+                #expect(one.text?.hasPrefix("Маша: Вошла в школу (главный вход)") == true)
             }
         }
     }

@@ -52,6 +52,17 @@ struct WeekOfTests: Sendable {
         }
     }
 
+    /// The week's timetable and lessons with other notices, which came when they happened, and one balance for both.
+    func tell(only notices: [Notice], balance: Money) async throws {
+        try await tell(isImported: false)
+        try await school.database.transaction { tx in
+            try tx.script("delete from notice; delete from absence_note")
+            try tx.execute("update child_account set balance_kopecks = \(balance), daily_limit_kopecks = null")
+            try Notice.tell(notices, in: tx)
+        }
+        try await play()
+    }
+
     private func slot(_ number: Int, _ subject: String, work: String? = nil) -> LessonSlot {
         let starts = TimeOfDay(hour: min(7 + number, 16), minute: 30) ?? .midnight
         return LessonSlot(
@@ -162,6 +173,15 @@ struct WeekOfTests: Sendable {
 
     /// Lets the notices have come when they happened, whatever the database's clock says.
     func play() async throws { try await school.database.execute("update notice set changed_at = happened_at") }
+}
+
+extension QueuedLetter {
+    /// The words of its text and of its HTML, with plain spaces.
+    var forms: [String] {
+        let body: Substring = html.firstRange(of: "<h1").map { html[$0.lowerBound...] } ?? ""
+        let words: Substring = body.replacing(/<\/?(b|i|a|span)\b[^>]*>/, with: "").replacing(/<[^>]*>/, with: " ")
+        return [text.unbound, String(words).unbound.split(whereSeparator: \.isWhitespace).joined(separator: " ")]
+    }
 }
 
 extension String {

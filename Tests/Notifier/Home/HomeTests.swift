@@ -208,7 +208,7 @@ import Web
                 #expect(try await school.get(client, "/notifier/home", reader).1.contains("контрольная: Алгебра"))
             }
             let letter = try await school.get(client, "/notifier/letters/next", school.mother).1
-            #expect(letter.contains("Впереди контрольные") && letter.contains("Квадратные уравнения"))
+            #expect(letter.unbound.contains("Контрольная 23 ноября: алгебра") && letter.contains("Квадратные уравнения"))
         }
     }
 

@@ -142,7 +142,7 @@ import Testing
         try await school.withClient { client in
             let (status, page) = try await school.get(client, "/notifier/home", school.mother)
             #expect(status == .ok)
-            for text in ["Пятница, 20", "Вторая четверть", "Маша", "Егор", "412", "Вошла, главный вход", "Разговаривает", "dl-now", "в школе с 8:09", "data-live"] {
+            for text in ["Пятница, 20", "Вторая четверть", "Маша", "Егор", "412", "Вошла в школу (главный вход)", "Разговаривает", "dl-now", "в школе с 8:09", "data-live"] {
                 #expect(page.contains(text), "\(text)")
             }
             #expect(!page.contains("[[") && !page.contains("style="))

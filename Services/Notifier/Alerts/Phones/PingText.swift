@@ -20,10 +20,18 @@ struct PingText: Sendable, Equatable {
             let line = Self.line(notice, isWoman: child?.gender == .female, words)
             if !lines.contains(line) { lines.append(line) }
         }
-        let all =
-            lines.count > Self.maximumLines
-            ? words.trn(told.count, "%d piece of news", "%d pieces of news") : lines.joined(separator: "\n")
-        text = Self.short(all)
+        guard lines.count > Self.maximumLines else {
+            text = Self.short(lines.joined(separator: "\n"))
+            return
+        }
+        // Of many, the weightiest are told. Not even a headline says that a teacher's words are a remark.
+        let report = ChildReport(alerts: told, about: child, words)
+        let weightiest: [String] = report.matters.compactMap { matter in
+            if matter.weight == .mark { return report.marksInShort?.asSentence }
+            return matter.only.map { Self.line($0, isWoman: child?.gender == .female, words) }
+                ?? matter.headline?.asSentence
+        }
+        text = Self.short(weightiest.withoutRepeats.prefix(Self.maximumLines).joined(separator: "\n"))
     }
 
     /// Creates the text of a ping about a message or an announcement, with the sender as its title.
@@ -39,5 +47,5 @@ struct PingText: Sendable, Equatable {
         }
     }
 
-    private static func short(_ text: String) -> String { text.count > maximumLength ? text.prefix(maximumLength - 1) + "…" : text }
+    private static func short(_ text: String) -> String { text.shortened(to: maximumLength) }
 }

@@ -1,0 +1,109 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// A child's part of the daily letter.
+extension LetterContent.Kid {
+    /// Money for fewer school days than these is told as running out.
+    private static let daysToLast: Int = 3
+
+    /// Nil when the child has neither news nor lessons that no letter has told of.
+    ///
+    /// - Parameters:
+    ///   - changed: what changed since the last letter.
+    ///   - since: up to when that letter told.
+    init?(
+        _ story: ChildDay, _ changed: [Notice], since: Date, isRepresentative: Bool, isAlone: Bool, _ words: Words
+    ) {
+        let today: Day = story.day
+        let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
+        guard !changed.isEmpty || !topics.isEmpty else { return nil }
+        var background: ChildReport.Background = story.background
+        background.showsAmounts = true
+        background.isRepresentative = isRepresentative
+        background.funds = story.account.map {
+            ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast)
+        }
+        let works: [Matter] = story.works.map { day, lesson in
+            Matter.work(lesson.work ?? "", in: lesson.subject, on: day, leads: day == story.nextSchoolDay, words)
+        }
+        let report = ChildReport(
+            changed.filter { !$0.repeatsCalendar }, background,
+            plans: Matter.plans(story.comes, beside: changed, words) + works, words)
+        let status: String = Self.status(of: story, words)
+        let outlook: (notes: [String], isAlarm: Bool)? = story.account.map { words.outlook(of: $0) }
+        let files: [LetterContent.File] = story.homeworkFiles.map { task, file in
+            LetterContent.File(file, of: task, for: story.child.id)
+        }
+        let due: String? = story.nextSchoolDay.map {
+            $0 == today + 1 ? words.tr("Homework for tomorrow") : words.tr("Homework for %@", words.format.date($0))
+        }
+        self.init(
+            childID: story.child.id, sharing: story.sharing, childName: story.name,
+            className: story.child.className?.text, status: status, accent: story.child.accent,
+            balance: story.account.map { words.format.money($0.balance) },
+            balanceNote: outlook?.notes.joined(separator: "; ") ?? "", isAlarm: outlook?.isAlarm ?? false,
+            groups: report.groups(today: today, words),
+            homeworkTitle: story.homework.isEmpty ? nil : due,
+            homework: story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". "), files: files)
+        let tasks: [LetterWeek.Item] = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
+        self.tasks = tasks + (files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)])
+        line = LetterLine(story.line, unknown: story.lessonsOfUnknownPresence, accent: story.child.accent, words)
+        lead = LetterContent.Lead(
+            report.weight.isRoutine ? Self.routine(of: story, report, words) : Array(report.headlines.prefix(3)),
+            weight: report.weight, isAlone: isAlone)
+        let spent: String? = Spending(changed, namesGoods: true, words).text
+        let isOfToday: Bool = report.matters.allSatisfy { $0.weight != .payment || $0.notices.last?.day == today }
+        told = LetterContent.Told(
+            actions: report.actions(words), unusual: report.lines(today: today, words) { $0.rank == .unusual },
+            coming: report.lines(today: today, words) { $0.rank == .coming },
+            marks: report.lines(today: today, words) { $0 == .mark }, topics: topics,
+            others: report.lines(today: today, words) { $0.rank == .rest && $0 != .mark && !$0.isRoutine },
+            spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last letter: %@.", $0) })
+    }
+
+    /// What leads when nothing but routine has happened: the hours at school, or else what was paid.
+    private static func routine(of story: ChildDay, _ report: ChildReport, _ words: Words) -> [String] {
+        if story.presence != .unknown || story.isExcused { return [status(of: story, words)] }
+        return report.headlines.isEmpty ? [words.tr("an ordinary day")] : Array(report.headlines.prefix(2))
+    }
+
+    /// «в школе 8:09–16:36». Never «has not arrived yet»: a letter is read later, and a school may have no gate.
+    private static func status(of story: ChildDay, _ words: Words) -> String {
+        let lessons: Int = story.lessons.count { !$0.isClub }
+        switch story.presence {
+        case .out(let left):
+            guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
+            return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
+        case .unknown where lessons > 0 && !story.isExcused: return words.trn(lessons, "%d lesson", "%d lessons")
+        default: break
+        }
+        return words.status(of: story)
+    }
+
+    /// The topics of the lessons since the last letter, but for those that stand with a mark (NT-02).
+    private static func topics(of story: ChildDay, beside changed: [Notice], since: Date, _ words: Words) -> [LetterWeek
+        .Item]
+    {
+        // As with the week, a letter before 15:00 has not told its own day.
+        let last: Day = story.zone.day(of: since)
+        let first: Day = story.zone.timeOfDay(of: since).minutes < 15 * 60 ? last : last + 1
+        let lessons: [TaughtLesson] = story.taught.filter { lesson in
+            lesson.day >= first && lesson.topic != nil
+                && !changed.contains { notice in
+                    !notice.isEnded && notice.mark.map { lesson.isLesson(of: $0, on: notice.day) } ?? false
+                }
+        }
+        return lessons.map(\.day).withoutRepeats.flatMap { day -> [LetterWeek.Item] in
+            let ofDay: [TaughtLesson] = lessons.filter { $0.day == day }
+            return ofDay.map(\.subject).withoutRepeats.compactMap { subject in
+                let topics: [String] = TopicLine.shortened(
+                    ofDay.filter { $0.subject == subject }.compactMap(\.topic), words)
+                let label: String = day == story.day ? subject : "\(subject), \(words.format.date(day))"
+                return topics.isEmpty ? nil : LetterWeek.Item(label: label, text: topics.joined(separator: "; "))
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What both letters take from a child's report in the same way.
+extension LetterContent {
+    /// A child's share of the subject and of the letter's first lines.
+    struct Lead: Sendable, Codable, Equatable {
+        /// Orders the leads of one letter, the lowest first.
+        let weight: Int
+        let headline: String
+        let sentence: String
+    }
+
+    /// The leads with whom they are about, the weightiest first. They are read from the parts, so a part that is
+    /// withheld later takes its lead along.
+    var leads: [(kid: Kid?, lead: Lead)] {
+        let ofKids: [(kid: Kid?, lead: Lead)] = kids.compactMap { kid in kid.lead.map { (kid, $0) } }
+        let ofSchool: [(kid: Kid?, lead: Lead)] = lead.map { [(nil, $0)] } ?? []
+        return (ofKids + ofSchool).sorted { $0.lead.weight < $1.lead.weight }
+    }
+
+    /// The mail's subject: each child's name with its weightiest thing (BY-11).
+    var mailSubject: String {
+        let leads: [(kid: Kid?, lead: Lead)] = leads
+        // Children to whom the same happens share a headline.
+        let parts: [String] = leads.map(\.lead.headline).withoutRepeats.map { headline in
+            let names: [String] = leads.filter { $0.lead.headline == headline }.compactMap(\.kid?.childName)
+            return names.isEmpty ? headline : "\(names.joined(separator: ", ")): \(headline)"
+        }
+        guard !parts.isEmpty else { return subject }
+        let isWeekly: Bool = kids.contains { $0.week != nil }
+        return (parts + (isWeekly ? [heading] : [])).joined(separator: ". ")
+    }
+
+    /// The letter's first lines in one, which a list of letters shows beside the subject.
+    var firstLines: [String] {
+        leads.map { kid, lead in kid.map { "\($0.childName): \(lead.sentence)" } ?? lead.sentence }
+    }
+}
+
+extension LetterContent.Lead {
+    /// - Parameters:
+    ///   - clauses: the weightiest first.
+    ///   - isAlone: whether the letter has no other child, so that the subject has room for two.
+    init(_ clauses: [String], weight: Matter.Weight, isAlone: Bool) {
+        let pair: String = clauses.prefix(2).joined(separator: "; ")
+        self.init(
+            weight: weight.rawValue,
+            headline: (isAlone && pair.count <= 60 ? pair : clauses.first ?? "").shortened(to: 90),
+            sentence: clauses.joined(separator: "; "))
+    }
+}
+
+extension LetterContent.Line {
+    init(_ matter: Matter, today: Day, _ words: Words) {
+        let day: Day? = matter.notices.last?.day
+        // These name their days themselves, or are of no day.
+        let isDated: Bool = [.mismatch, .remark, .praise, .canteen, .lateness, .mark, .other, .passage, .payment]
+            .contains(matter.weight)
+        let date: String? = isDated && day != today ? day.map { words.format.date($0) } : nil
+        var line: String = matter.line
+        var quote: String?
+        var details: [String?] = [matter.note, date]
+        switch matter.only.flatMap({ $0.isEnded ? nil : $0.facts }) {
+        case .mark(let mark) where matter.weight == .mark:
+            line = [mark.subject, mark.work ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
+            quote = mark.comment
+            let correction: String? = mark.previousValue.map { words.tr("corrected from %@ to %@", $0, mark.value) }
+            let ofDay: String? = date.map { words.tr("for the lesson of %@", $0) }
+            details = [matter.topic == mark.work ? nil : matter.topic, correction, ofDay]
+        case .remark(let subject, let text):
+            line = "\(words.tr("Remark")). \(text)"
+            details = [subject, date, words.tr("the child does not see it")]
+        case .comment(let subject, let text):
+            line = "«\(text)»"
+            details = [subject.map { words.tr("%@, the teacher writes", $0) } ?? words.tr("A teacher writes"), date]
+        default: break
+        }
+        let detail: String = details.compactMap(\.self).joined(separator: "; ")
+        let isFailing: Bool = matter.only?.mark.map { MarkValue.hasFailing($0.value) } ?? false
+        let isAlarm: Bool = isFailing || [.failingTerm, .mismatch, .remark].contains(matter.weight)
+        let isTopUp: Bool = matter.only?.kind == .topUp
+        self.init(
+            time: matter.weight.isRoutine ? matter.only.flatMap(words.time) : nil, line: line,
+            value: matter.value ?? "",
+            note: quote, tone: isAlarm ? .alarm : isTopUp ? .good : .plain, detail: detail.isEmpty ? nil : detail,
+            link: matter.link.map(LetterWeek.Link.init))
+    }
+}
+
+extension LetterWeek.Link {
+    init(_ link: Matter.Link) { self.init(title: link.title, path: link.path) }
+}
+
+extension ChildReport {
+    /// What the reader must answer or do, each to follow the child's name and a colon.
+    func actions(_ words: Words) -> [LetterWeek.Action] {
+        matters(of: .asked).map {
+            LetterWeek.Action(
+                text: words.subjectInSentence($0.text), note: $0.note, link: $0.link.map(LetterWeek.Link.init))
+        }
+    }
+
+    func lines(today: Day, _ words: Words, where isMeant: (Matter.Weight) -> Bool) -> [LetterContent.Line] {
+        matters.filter { isMeant($0.weight) }.map { LetterContent.Line($0, today: today, words) }
+    }
+
+    /// The whole report rank by rank, for programs.
+    func groups(today: Day, _ words: Words) -> [LetterContent.Group] {
+        let titles: [String] = [words.tr("Waiting for you"), words.tr("Needs you"), words.tr("Ahead")]
+        let ranked: [LetterContent.Group] = zip(titles, Matter.Rank.allCases).map { title, rank in
+            LetterContent.Group(title: title, lines: lines(today: today, words) { $0.rank == rank })
+        }
+        let marks = LetterContent.Group(title: words.tr("Marks"), lines: lines(today: today, words) { $0 == .mark })
+        let rest = LetterContent.Group(
+            title: words.tr("How the day went"), lines: lines(today: today, words) { $0.rank == .rest && $0 != .mark })
+        return (ranked + [marks, rest]).filter { !$0.lines.isEmpty }
+    }
+}

@@ -1,0 +1,27 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+
+extension ChildDay {
+    /// What a report of this day knows beside the notices.
+    var background: ChildReport.Background {
+        ChildReport.Background(
+            childID: child.id, isWoman: isWoman, today: day, showsAmounts: showsAmounts, mayTopUp: account != nil,
+            isRepresentative: sharing.tellsAbsence == true, notes: notes, taught: taught)
+    }
+
+    /// Whether the child was in a lesson; unknown to a reader without the topic of attendance, and until it begins.
+    func attendance(of lesson: LessonSlot) -> LessonPresence {
+        guard sharing.attendance, zone.date(day, lesson.startsAt) <= now else { return .unknown }
+        return LessonPresence(
+            number: lesson.number, lesson, on: day, isWritten: writtenLessons.contains(lesson.number), notices,
+            notes ?? [],
+            in: zone)
+    }
+
+    /// When the lessons begin of which nobody has said whether the child was there.
+    var lessonsOfUnknownPresence: Set<TimeOfDay> {
+        Set(lessons.filter { !$0.isClub && attendance(of: $0) == .unknown }.map(\.startsAt))
+    }
+}

@@ -1,0 +1,10 @@
+import Kernel
+
+/// What a parent's note of absence covers.
+struct AbsenceNote: Sendable, Codable {
+    let from: Day
+    let until: Day
+    let lessons: WhenAbsenceIsTold.Lessons
+
+    func covers(_ number: Int, on day: Day) -> Bool { from <= day && day <= until && lessons.contains(number) }
+}

@@ -1,0 +1,13 @@
+import Kernel
+
+/// A lesson that its teacher has written down.
+struct TaughtLesson: Sendable, Equatable {
+    let day: Day
+    let number: Int
+    let subject: String
+    let topic: String?
+
+    func isLesson(of mark: Notice.Mark, on day: Day) -> Bool {
+        self.day == day && number == mark.lessonNumber && subject == mark.subject
+    }
+}

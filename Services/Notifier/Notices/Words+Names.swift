@@ -1,0 +1,34 @@
+import Foundation
+import Web
+
+/// Names that people have typed, as they stand inside a sentence.
+extension Words {
+    /// «алгебра», «история России»; «ИЗО», «Python» and «Россия — мои горизонты» keep their capital.
+    func subjectInSentence(_ subject: String) -> String {
+        let word = subject.prefix { $0.isLetter }
+        let isCommon =
+            word.count > 1 && word.dropFirst().allSatisfy { $0.isLowercase && !$0.isASCII } && word != "Россия"
+        return isCommon ? subject.prefix(1).lowercased() + subject.dropFirst() : subject
+    }
+
+    /// « (главный вход)»; nothing for an empty name.
+    func inBrackets(_ name: String?) -> String {
+        name.flatMap { $0.isEmpty ? nil : " (\(subjectInSentence($0)))" } ?? ""
+    }
+
+    /// «2-я четверть» for «2 четверть», as it is read aloud.
+    func period(_ name: String) -> String {
+        let term: String = format.term(name)
+        let parts: [Substring] = term.split(separator: " ")
+        let endings: [Substring: String] = ["четверть": "я", "полугодие": "е", "триместр": "й", "модуль": "й"]
+        guard parts.count == 2, Int(parts[0]) != nil, let ending = endings[parts[1]] else { return term }
+        return "\(parts[0])-\(ending) \(parts[1])"
+    }
+
+    /// «Вошла в школу в 8:09».
+    func passage(_ notice: Notice, isWoman: Bool) -> String {
+        let entered: String = isWoman ? tr("She came in") : tr("He came in")
+        let left: String = isWoman ? tr("She went out") : tr("He went out")
+        return tr("%@ at %@", notice.kind == .entered ? entered : left, format.time(notice.at))
+    }
+}

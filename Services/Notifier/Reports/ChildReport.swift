@@ -1,0 +1,69 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// The ranked account of a child, from which letters, alerts and the home page's whole day are made.
+struct ChildReport: Sendable {
+    /// Whom a report is about, and what is known beside the notices. It holds only what the reader may know.
+    struct Background: Sendable {
+        let childID: UUID
+        let isWoman: Bool
+        let today: Day
+        var showsAmounts: Bool = true
+        var mayTopUp: Bool = false
+        /// Whether the reader may send notes of absence and write to the teachers.
+        var isRepresentative: Bool = false
+        /// Nil where they are not known: then nothing is said of a missing note.
+        var notes: [AbsenceNote]?
+        var funds: Funds?
+        var taught: [TaughtLesson] = []
+    }
+
+    /// The money on the account now.
+    struct Funds: Sendable {
+        let free: Money
+        let forecast: MoneyForecast?
+        /// Money for fewer school days than these will not last.
+        let daysToLast: Int
+    }
+
+    /// The weightiest first; those of one weight in the order of time.
+    let matters: [Matter]
+    private let words: Words
+
+    /// - Parameters:
+    ///   - notices: those that the reader may see.
+    ///   - plans: what comes, in the order of time.
+    init(_ notices: [Notice], _ background: Background, plans: [Matter] = [], _ words: Words) {
+        var sorter = MatterSorter(notices, background, words)
+        matters = (sorter.takeAll() + plans).sorted { $0.weight < $1.weight }
+        self.words = words
+    }
+
+    func matters(of rank: Matter.Rank) -> [Matter] { matters.filter { $0.weight.rank == rank } }
+
+    /// The weight of what `headlines` begins with.
+    var weight: Matter.Weight { matters.first { $0.headline != nil }?.weight ?? .payment }
+
+    /// What happened in a few words each, the weightiest first. All marks are one; routine counts only when alone.
+    var headlines: [String] {
+        let told: [Matter] = matters.filter { $0.headline != nil }
+        let news: [Matter] = told.filter { !$0.weight.isRoutine }
+        guard !news.isEmpty else {
+            let passage: Matter? = told.last { $0.weight == .passage }
+            return ([passage].compactMap(\.self) + told.filter { $0.weight == .payment }).compactMap(\.headline)
+                .withoutRepeats
+        }
+        let marks: String? = marksInShort
+        return news.compactMap { $0.weight == .mark ? marks : $0.headline }.withoutRepeats
+    }
+
+    /// Up to three marks with their subjects; more are counted.
+    var marksInShort: String? {
+        let marks: [Matter] = matters.filter { $0.weight == .mark }
+        guard !marks.isEmpty else { return nil }
+        guard marks.count > 3 else { return marks.compactMap(\.headline).joined(separator: ", ") }
+        return words.tally(of: marks.compactMap(\.value))
+    }
+}

@@ -1,0 +1,79 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What comes.
+extension Matter {
+    /// - Parameter leads: whether it is near enough for a subject.
+    static func calendar(_ unusual: UnusualDay, leads: Bool, _ words: Words) -> Matter {
+        Matter(weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual))
+    }
+
+    /// What comes after a day: unusual days, which lead on their eve, and the next school day with its changes.
+    ///
+    /// - Parameter notices: a change of which one of them tells is not told again.
+    static func plans(_ comes: WhatComes, beside notices: [Notice], _ words: Words) -> [Matter] {
+        var plans: [Matter] = comes.unusual.map { calendar($0, leads: $0.eve == comes.today, words) }
+        let told = Set(notices.filter { !$0.isEnded }.compactMap(\.lesson?.id))
+        let untold = WhatComes(
+            today: comes.today, nextDay: comes.nextDay, changes: comes.changes.filter { !told.contains($0.lessonID) },
+            unusual: [])
+        if !untold.changes.isEmpty {
+            let days: String = words.dates(untold.changes.map(\.day).withoutRepeats)
+            let headline: String = words.tr("the timetable of %@ has changed", days)
+            let changes: String = words.changes(in: untold).joined(separator: ". ")
+            plans.append(Matter(weight: .plannedChange, headline: headline, line: headline.asSentence, note: changes))
+        }
+        if let next = comes.nextDay, !next.isExcused, !comes.unusual.contains(where: { $0.day <= next.day }) {
+            let line: String = "\(words.title(of: next, seenFrom: comes.today)): \(words.hours(of: next))"
+            plans.append(Matter(weight: .nextDay, headline: nil, line: line))
+        }
+        return plans
+    }
+
+    /// - Parameter leads: whether it is near enough for a subject.
+    static func work(_ title: String, in subject: String, on day: Day, leads: Bool, _ words: Words) -> Matter {
+        let test: String = words.tr("a class test on %@", words.format.date(day))
+        let name: String = words.subjectInSentence(subject)
+        return Matter(
+            weight: .work, headline: leads ? "\(test) (\(name))" : nil, line: "\(test.asSentence): \(name)",
+            note: title.isEmpty ? nil : title)
+    }
+
+    /// The lessons of a day that will not be held, but for those of which a notice tells; nil without any.
+    static func cancellation(of lessons: [LessonSlot], on day: Day, beside notices: [Notice], _ words: Words) -> Matter? {
+        let told = Set(notices.filter { !$0.isEnded }.compactMap(\.lesson?.id))
+        let lines: [String] = lessons.filter { !told.contains($0.lessonID) }.map {
+            words.tr("Lesson %@ on %@ is cancelled: %@", $0.number, words.format.date(day), $0.subject)
+        }.withoutRepeats
+        guard let first = lines.first else { return nil }
+        let headline: String =
+            lines.count > 1
+            ? words.tr("the timetable of %@ has changed", words.format.date(day)) : words.subjectInSentence(first)
+        return Matter(weight: .plannedChange, headline: headline, line: lines.joined(separator: ". "))
+    }
+}
+
+extension Words {
+    /// «каникулы с 28 декабря».
+    func headline(_ unusual: UnusualDay) -> String {
+        switch unusual {
+        case .bells(let day, _, let begins, let ends):
+            "\(format.date(day)) " + tr("lessons from %@ to %@", begins.text, ends.text)
+        case .holidays(let first, _, nil, _, _): tr("holidays from %@", format.date(first))
+        case .holidays(let first, let last, _, _, _):
+            tr("no lessons on %@", first == last ? format.date(first) : format.days(first, last))
+        case .firstDayBack(let day, _): tr("back to school on %@", format.date(day))
+        }
+    }
+}
+
+extension Notice {
+    /// Whether it says what a letter reads from the calendar. Bells that were called off are in no calendar.
+    var repeatsCalendar: Bool {
+        guard case .unusualDay(let unusual) = facts else { return false }
+        if case .bells(_, nil, _, _) = unusual { return isEnded }
+        return true
+    }
+}

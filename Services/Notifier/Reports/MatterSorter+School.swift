@@ -1,0 +1,161 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// Results of periods, absences and changes of the timetable.
+extension MatterSorter {
+    /// For each period, one matter of the failing marks and one of the others.
+    mutating func takeResults() -> [Matter] {
+        let results: [Notice] = take { $0.mark != nil && $0.mark?.lessonNumber == nil }
+        return split(results) { $0.mark?.work }.flatMap { ofPeriod -> [Matter] in
+            let failing: [Notice] = ofPeriod.filter(Self.isFailingResult)
+            return [failed(failing), passed(ofPeriod.filter { !Self.isFailingResult($0) })].compactMap(\.self)
+        }
+    }
+
+    private static func isFailingResult(_ notice: Notice) -> Bool {
+        notice.mark.map { MarkValue.hasFailing($0.value) || $0.value == "н/а" } ?? false
+    }
+
+    /// - Parameter subject: empty for the class teacher.
+    func writeToTeacher(of subject: String) -> Matter.Link? {
+        guard background.isRepresentative else { return nil }
+        let path: String = TermRisk.addressOfTeacher(of: subject, to: background.childID)
+        return Matter.Link(title: words.tr("Write to the teacher"), path: path)
+    }
+
+    /// «„2“ за 2-ю четверть по 12 предметам».
+    private func headline(ofResults marks: [Notice.Mark]) -> String {
+        let values: String = words.list(marks.map { "«\($0.value)»" }.withoutRepeats)
+        let subjects: String = words.named(subjects: marks.map(\.subject))
+        let corrections: [String] = marks.count == 1 ? marks.compactMap(correction) : []
+        return words.tr("%@ %@ in %@", values, words.forPeriod(marks.first?.work), subjects)
+            + words.inBrackets(corrections.first)
+    }
+
+    private func correction(_ mark: Notice.Mark) -> String? {
+        mark.previousValue.map { words.tr("corrected from %@ to %@", $0, mark.value) }
+    }
+
+    /// «алгебра, физика (исправлено с 4 на 5)».
+    private func subjects(of marks: [Notice.Mark]) -> String {
+        marks.sorted { $0.subject < $1.subject }
+            .map { words.subjectInSentence($0.subject) + words.inBrackets(correction($0)) }.joined(separator: ", ")
+    }
+
+    /// «5 — алгебра, физика; 4 — история».
+    private func byValue(_ marks: [Notice.Mark]) -> String {
+        let values: [String] = marks.map(\.value).withoutRepeats.sorted(by: >)
+        return values.map { value in "\(value)\u{A0}— " + subjects(of: marks.filter { $0.value == value }) }
+            .joined(separator: "; ")
+    }
+
+    private func failed(_ notices: [Notice]) -> Matter? {
+        let marks: [Notice.Mark] = notices.compactMap(\.mark)
+        guard let first = marks.first else { return nil }
+        let headline: String = headline(ofResults: marks)
+        let follows: String =
+            words.isPartOfYear(first.work)
+            ? words.tr("This counts towards the year's mark. Ask the teacher how to catch up.")
+            : words.tr("Ask the class teacher whether and when it can be retaken.")
+        let which: String =
+            marks.allSatisfy { $0.value == first.value } ? subjects(of: marks).asSentence : byValue(marks)
+        return Matter(
+            weight: .failingResult, headline: headline, line: headline.asSentence,
+            note: marks.count == 1 ? follows : "\(which). \(follows)",
+            link: writeToTeacher(of: marks.count == 1 ? first.subject : ""), notices: notices)
+    }
+
+    private func passed(_ notices: [Notice]) -> Matter? {
+        let marks: [Notice.Mark] = notices.compactMap(\.mark)
+        guard let first = notices.first else { return nil }
+        guard marks.count > 1 else {
+            var one: Matter = matter(first)
+            one.headline = headline(ofResults: marks)
+            return one
+        }
+        let headline: String = words.tr("marks %@", words.forPeriod(first.mark?.work))
+        return Matter(
+            weight: .result, headline: headline, line: "\(headline.asSentence): \(byValue(marks))", notices: notices)
+    }
+
+    /// One matter of the lessons missed without a reason, and one of those missed with one.
+    mutating func takeAbsences() -> [Matter] {
+        let missed: [Notice] = take { notice in
+            if case .discrepancy(.absentWithoutReason, _, _) = notice.facts { return true }
+            return notice.attendance.map { $0.state != .late } ?? false
+        }
+        let notes: [AbsenceNote] = background.notes ?? []
+        let unexplained: [Notice] = missed.filter { $0.isUnexplainedAbsence(despite: notes) }
+        var explained: [Notice] = missed.filter { !$0.isUnexplainedAbsence(despite: notes) }
+        if !explained.isEmpty {
+            explained += take { if case .mealsCancelled = $0.facts { true } else { false } }
+        }
+        return [absence(unexplained, isExplained: false), absence(explained, isExplained: true)].compactMap(\.self)
+    }
+
+    private func absence(_ notices: [Notice], isExplained: Bool) -> Matter? {
+        let meals: [Notice] = notices.filter { if case .mealsCancelled = $0.facts { true } else { false } }
+        let days: [Day] = Set(notices.filter { !meals.contains($0) }.map(\.day)).sorted()
+        guard let first = days.first else { return nil }
+        let entries: [Notice.Attendance] = notices.compactMap(\.attendance).sorted { $0.lessonNumber < $1.lessonNumber }
+        let headline: String = words.tr("absent on %@", words.dates(days))
+        let subjects: String = entries.map { words.subjectInSentence($0.subject) }.withoutRepeats.joined(
+            separator: ", ")
+        let lessons: String = days.count > 1 ? words.trn(entries.count, "%d lesson", "%d lessons") : subjects
+        let topics: [String] = entries.compactMap(\.lessonTopic).withoutRepeats
+        var matter = Matter(
+            weight: isExplained ? .excusedAbsence : .unexplainedAbsence, headline: headline,
+            line: headline.asSentence + (entries.isEmpty ? "" : ": \(lessons)"),
+            topic: topics.isEmpty ? nil : topics.joined(separator: "; "), notices: notices)
+        if isExplained {
+            let isAccepted: Bool = !entries.isEmpty && entries.allSatisfy { $0.state == .excused }
+            let reason: String = isAccepted ? words.tr("For a valid reason") : words.tr("The school has your note")
+            matter.note = ([reason] + meals.map(line)).joined(separator: ". ")
+            return matter
+        }
+        if background.notes != nil {
+            matter.headline = words.tr("%@ without a note", headline)
+            matter.note = words.tr("the school has no note and knows no reason")
+        } else if entries.isEmpty {
+            matter.note = notices.last.map(line)
+        } else if entries.count == 1 {
+            matter.headline = headline + words.inBrackets(subjects)
+        }
+        if background.isRepresentative, background.notes != nil {
+            let path: String = Routes.address(
+                "/journal/children/{child}/absence", background.childID, query: ["day": first])
+            matter.link = Matter.Link(title: words.tr("Write a note"), path: path)
+        }
+        return matter
+    }
+
+    /// One matter for each day of the timetable. What is over is no longer unusual.
+    mutating func takeChangedLessons() -> [Matter] {
+        let changes: [Notice] = take { $0.lesson != nil }
+        return split(changes) { $0.lesson?.day }.compactMap { notices in
+            let lessons: [Notice.ChangedLesson] = notices.compactMap(\.lesson)
+            guard let day = lessons.first?.day else { return nil }
+            let isOver: Bool = lessons.allSatisfy { words.zone.day(of: $0.staleAt) < background.today }
+            let line: String = notices.map(line).joined(separator: ". ")
+            let headline: String =
+                lessons.count > 1
+                ? words.tr("the timetable of %@ has changed", format.date(day)) : words.subjectInSentence(line)
+            return Matter(weight: isOver ? .other : .changedLesson, headline: headline, line: line, notices: notices)
+        }
+    }
+}
+
+extension Notice {
+    /// Whether it tells of missed lessons that have neither a reason from the school nor a note from the family.
+    func isUnexplainedAbsence(despite notes: [AbsenceNote]) -> Bool {
+        switch facts {
+        case .attendance(let entry):
+            entry.state == .absent && !notes.contains { $0.covers(entry.lessonNumber, on: day) }
+        case .discrepancy(.absentWithoutReason, let numbers, _):
+            (numbers.isEmpty ? [1] : numbers).contains { number in !notes.contains { $0.covers(number, on: day) } }
+        default: false
+        }
+    }
+}

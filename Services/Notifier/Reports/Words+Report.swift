@@ -1,0 +1,61 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// Lists, counts and periods as they stand inside a sentence.
+extension Words {
+    /// `a, b и c`.
+    func list(_ parts: [String]) -> String {
+        guard let last = parts.last, parts.count > 1 else { return parts.joined() }
+        return parts.dropLast().joined(separator: ", ") + " " + tr("and") + " " + last
+    }
+
+    /// «16–18 ноября» for days in a row, else «16 ноября и 19 ноября».
+    func dates(_ days: [Day]) -> String {
+        guard let first = days.first, let last = days.last, days.count > 1, first + (days.count - 1) == last else {
+            return list(days.map { format.date($0) })
+        }
+        return format.days(first, last)
+    }
+
+    /// Returns one subject's name or a count of subjects, worded to follow «по» without declining the name.
+    func named(subjects: [String]) -> String {
+        subjects.count == 1 ? tr("the subject «%@»", subjects[0]) : trn(subjects.count, "%d subject", "%d subjects")
+    }
+
+    /// «5 оценок, из них 2 пятёрки и 1 двойка»; «4 пятёрки» where there are no others.
+    func tally(of marks: [String]) -> String {
+        let fives: Int = marks.count { MarkValue.plain($0) == "5" }
+        let twos: Int = marks.count { MarkValue.plain($0) == "2" }
+        let among: [String] = [
+            fives > 0 ? trn(fives, "%d five", "%d fives") : nil, twos > 0 ? trn(twos, "%d two", "%d twos") : nil,
+        ].compactMap(\.self)
+        let all: String = trn(marks.count, "%d mark", "%d marks")
+        guard !among.isEmpty else { return all }
+        return fives + twos == marks.count ? list(among) : tr("%@, among them %@", all, list(among))
+    }
+
+    /// Whether a result's title names a quarter or the like, and not the year or an exam.
+    func isPartOfYear(_ title: String?) -> Bool {
+        ["четверть", "полугодие", "триместр", "модуль"].contains { title?.lowercased().contains($0) == true }
+    }
+
+    /// «за 2-ю четверть», «за год»; a title that cannot be declined stands in brackets.
+    func forPeriod(_ title: String?) -> String {
+        guard let title else { return tr("for the period") }
+        if title.lowercased() == "год" { return tr("for the year") }
+        guard isPartOfYear(title) else { return "(\(subjectInSentence(title)))" }
+        guard language == .russian else { return "for \(period(title))" }
+        let endings: [(String, String)] = [("-я ", "-ю "), ("ая ", "ую "), ("ья ", "ью ")]
+        let declined: String = endings.reduce(subjectInSentence(period(title))) { $0.replacing($1.0, with: $1.1) }
+        return "за \(declined)"
+    }
+}
+
+extension String {
+    /// With a capital first letter.
+    var asSentence: String { prefix(1).uppercased() + dropFirst() }
+
+    func shortened(to limit: Int) -> String { count > limit ? prefix(limit - 1) + "…" : self }
+}
