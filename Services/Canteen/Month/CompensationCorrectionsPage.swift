@@ -11,22 +11,11 @@ struct CompensationCorrectionsPage: Page {
         let id: UUID
         let who: String
         let lines: [String]
-        let kopecks: Int64
+        let amount: Money
         let amountText: String
-        let reason: Field
-    }
-
-    /// What the form for days would store.
-    struct Preview: Encodable, Sendable, Equatable {
-        let id: UUID
-        let who: String
-        let lines: [String]
-        let kopecks: Int64
-        let amountText: String
-        let change: String
-        let from: Day
-        let until: Day
-        let reason: String
+        /// The addresses of the two previews.
+        let recounting: String
+        let keeping: String
     }
 
     struct Correction: Encodable, Sendable, Equatable {
@@ -46,22 +35,32 @@ struct CompensationCorrectionsPage: Page {
     let month: String?
     let list: String
     let proposals: [Proposal]
-    let preview: Preview?
+    let preview: CorrectionPreview?
     let fields: [Field]
     let corrections: [Correction]
-    let correcting: String
-    let recounting: String
+    let address: String
     let saved: String?
     let refusal: String?
     let nothing: StateBlock
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let id: UUID = try visit.uuid("school")
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let confirmation: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let read: CorrectionsReading = try await database.read { try CorrectionsReading(id, for: visit, in: $0) }
-        let inputs: CorrectCompensation.Days = CorrectCompensation.days
-        let recount: CorrectCompensation.Recount = CorrectCompensation.recount
-        let blank: FormRenderer = FormRenderer(for: visit, typed: nil)
+        let choice: CorrectCompensation.Choice = CorrectCompensation.choice
+        let chosen: FormReader = confirmation.reader.flatMap { $0.has(choice.child) ? $0 : nil } ?? visit.queryReader
+        var wrong: FieldErrors = FieldErrors()
+        var preview: CorrectionPreview?
+        do {
+            if chosen.has(choice.child) || errors != nil { preview = try Self.preview(chosen, read, confirmation) }
+        } catch let refused as FieldErrors {
+            wrong = refused
+        }
+        let form: FormRenderer = FormRenderer(for: visit, typed: chosen.has(choice.days.first) ? chosen.form : nil, errors: wrong)
+        let changes: [(value: ClosedCompensation.Change, title: String)] = [
+            (.strike, visit.tr("Strike out days")), (.restore, visit.tr("Put the days back")),
+        ]
+        self.preview = preview
         title = visit.tr("Corrections of compensation")
         school = read.school
         month = read.closed?.firstOpen.period(visit)
@@ -69,40 +68,59 @@ struct CompensationCorrectionsPage: Page {
         proposals = read.children.compactMap { child in
             guard let decisions = read.closed?.decisions(.recount, of: child.person), !decisions.isEmpty else { return nil }
             let amount: Money = decisions.map(\.amount).total
-            let own: FormRenderer = form.reader?[recount.child] == child.id ? form : blank
             return Proposal(
-                id: child.id, who: child.who, lines: Self.lines(decisions, visit), kopecks: amount.kopecks,
-                amountText: visit.format.signed(amount), reason: own.field(recount.reason, id: "why-\(child.id.text)"))
+                id: child.id, who: child.who, lines: Self.lines(decisions, visit), amount: amount,
+                amountText: visit.format.signed(amount), recounting: Self.address(of: .recount, child.id, at: id),
+                keeping: Self.address(of: .keep, child.id, at: id))
         }
-        preview = form.errors[inputs.shown] == nil ? nil : form.reader.flatMap { Self.preview($0, read, visit) }
-        let choices: [(value: UUID, title: String)] = read.children.map { (value: $0.id, title: $0.who) }
         fields =
-            choices.isEmpty
+            read.children.isEmpty
             ? []
             : [
-                form.field(inputs.child, among: choices, label: visit.tr("Pupil")), form.field(inputs.change, .strike),
-                form.field(inputs.days.first), form.field(inputs.days.last), form.field(inputs.reason),
+                form.field(choice.child, among: read.children.map { (value: $0.id, title: $0.who) }, label: visit.tr("Pupil")),
+                form.field(choice.change, .strike, among: changes), form.field(choice.days.first), form.field(choice.days.last),
             ]
         corrections = read.corrections
-        correcting = Routes.address("/canteen/schools/{school}/compensation/corrections", id)
-        recounting = Routes.address("/canteen/schools/{school}/compensation/recount", id)
+        address = Routes.address("/canteen/schools/{school}/compensation/corrections", id)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        refusal = choices.isEmpty ? form.errors.line : form.errors[recount.shown] ?? form.errors[recount.child]
+        refusal = wrong.line ?? confirmation.errors[CorrectionPreview.inputs.seen]
         nothing = .empty(
             visit.tr("Nothing to correct"), visit.tr("Nobody was compensated in the closed months of the last year."))
     }
 
-    private static func preview(_ sent: FormReader, _ read: CorrectionsReading, _ visit: Visit) -> Preview? {
-        let inputs: CorrectCompensation.Days = CorrectCompensation.days
-        guard let child = read.children.first(where: { $0.id == sent[inputs.child] }), let period = sent[inputs.days],
-            let change = sent[inputs.change], let reason = sent[inputs.reason],
-            let decisions = read.closed?.decisions(change, of: child.person, in: period), !decisions.isEmpty
-        else { return nil }
-        let amount: Money = decisions.map(\.amount).total
-        return Preview(
-            id: child.id, who: child.who, lines: lines(decisions, visit), kopecks: amount.kopecks,
-            amountText: visit.format.signed(amount), change: change.rawValue, from: period.lowerBound,
-            until: period.upperBound, reason: reason)
+    /// Returns nil for a recount that somebody has made meanwhile.
+    ///
+    /// - Throws: `FieldErrors`.
+    private static func preview(_ chosen: FormReader, _ read: CorrectionsReading, _ form: FormRenderer) throws -> CorrectionPreview? {
+        let visit: Visit = form.visit
+        let children: [UUID: UUID] = Dictionary(read.children.map { ($0.id, $0.person) }) { $1 }
+        let draft: CorrectCompensation.Draft = try CorrectCompensation.Draft(chosen, in: read.closed, children: children)
+        guard let closed = read.closed, let child = read.children.first(where: { $0.id == draft.child }), !draft.decisions.isEmpty
+        else {
+            guard draft.period != nil else { return nil }
+            throw FieldErrors(
+                CorrectCompensation.choice.days.first,
+                draft.change == .strike
+                    ? visit.tr("None of these days is compensated in the closed lists of the last year.")
+                    : visit.tr("None of these days is struck out and covered by a document."))
+        }
+        let sum: String = visit.format.signed(draft.decisions.map(\.amount).total)
+        let isKept: Bool = draft.change == .keep
+        return CorrectionPreview(
+            rows: [CorrectionPreview.Row(child.who, details: lines(draft.decisions, visit), amount: sum)],
+            amountTitle: visit.tr("To the family"),
+            notes: isKept ? [visit.tr("No sum changes, and these days are proposed no more.")] : [],
+            action: address(of: draft.change, draft.child, in: draft.period, at: closed.school), seen: draft.digest,
+            reason: form.field(CorrectionPreview.inputs.reason, hint: isKept ? nil : visit.tr("It is printed on the list.")),
+            button: isKept ? visit.tr("Leave as it is") : visit.tr("Make the correction"))
+    }
+
+    private static func address(
+        of change: ClosedCompensation.Change, _ child: UUID, in period: ClosedRange<Day>? = nil, at school: UUID
+    ) -> String {
+        Routes.address(
+            "/canteen/schools/{school}/compensation/corrections", school,
+            query: ["child": child, "change": change.rawValue, "from": period?.lowerBound, "until": period?.upperBound])
     }
 
     /// Returns a sentence for the days that come and one for those that go.
@@ -111,7 +129,8 @@ struct CompensationCorrectionsPage: Page {
             let days: String = visit.format.list(of: own.map(\.day.day))
             let sum: String = visit.format.signed(own.map(\.amount).total)
             switch standing {
-            case .added, .kept: return visit.tr("To be paid by document and calendar: %@, %@", days, sum)
+            case .added: return visit.tr("To be paid by document and calendar: %@, %@", days, sum)
+            case .kept: return visit.tr("To stay paid: %@", days)
             case .removed: return visit.tr("Paid without a document, or for no meal day: %@, %@", days, sum)
             case .struck: return visit.tr("To be struck out: %@, %@", days, sum)
             }

@@ -43,17 +43,15 @@ struct MonthRoutes {
             again: { try await CompensationPage(for: $0, database, errors: $1) }
         ) { try await days.restore($0) }
         let corrections = CorrectCompensation(database: database)
-        book.page("/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school, inputs: Input.saved) {
-            try await CompensationCorrectionsPage(for: $0, database)
-        }
+        book.page(
+            "/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school,
+            inputs: CorrectCompensation.choice.and(Input.saved)
+        ) { try await CompensationCorrectionsPage(for: $0, database) }
         book.form(
-            "/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school, inputs: CorrectCompensation.days,
+            "/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school,
+            inputs: CorrectCompensation.choice.and(CorrectionPreview.inputs),
             again: { try await CompensationCorrectionsPage(for: $0, database, errors: $1) }
-        ) { try await corrections.correctDays($0) }
-        book.form(
-            "/canteen/schools/{school}/compensation/recount", .manageSubsidies, about: school, inputs: CorrectCompensation.recount,
-            again: { try await CompensationCorrectionsPage(for: $0, database, errors: $1) }
-        ) { try await corrections.recount($0) }
+        ) { try await corrections.confirm($0) }
         book.page("/canteen/sales/waiting", .topUpAtDesk, about: .anySchool) { try await WaitingCorrectionsPage(for: $0, database) }
         for file in Paper.File.allCases {
             book.file(

@@ -4,7 +4,8 @@ import Postgres
 
 /// A guardian or a cashier says that a charge was a mistake (AC-12). Nothing moves until the staff have confirmed it.
 ///
-/// The id is made by the form before it is sent, so a form sent twice asks once.
+/// The id is made by the form before it is sent, so a form sent twice asks once. The request about a meal goes to
+/// the school that served it, whose supplier gives the money back.
 struct AskRefund {
     let id: UUID
     let chargeID: UUID
@@ -33,7 +34,11 @@ struct AskRefund {
         guard
             let (left, school) = try transaction.first(
                 """
-                select k.amount - k.refunded, m.school_id from charge k join meals_account m on m.id = k.account_id
+                select k.amount - k.refunded, coalesce(served.school_id, m.school_id) from charge k join meals_account m on m.id = k.account_id
+                left join lateral (
+                    select a.school_id from leg l join account a on a.id = l.account_id
+                    where l.movement_id = k.id and a.kind = 'supplier' limit 1
+                ) served on true
                 where k.id = \(chargeID) and k.account_id = \(accountID) and k.state = 'posted'
                 """, as: Money.self, UUID.self)
         else { throw RefundRefused.noCharge }

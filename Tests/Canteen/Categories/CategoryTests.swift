@@ -136,6 +136,23 @@ extension CanteenOfTests {
         #expect(try await canteen.confirm(ticks: MealTicks()) == 0)
     }
 
+    @Test("SM-5: a family that tells of an absence too late is not told to pay for a free meal")
+    func lateNote() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            try await canteen.database.transaction { [canteen] tx in
+                try OrderRules(closesAt: OrderRules.usual.closesAt, isDayBefore: false, isUneatenPaid: true)
+                    .save(for: canteen.school, by: canteen.cook, in: tx, at: canteen.now)
+            }
+            try await canteen.order(canteen.today, at: canteen.morning)
+            try await canteen.hear(canteen.note(at: canteen.now))
+            let mother = try await counter.mother()
+            #expect(try await mother.get("/canteen/meals").body.contains("придётся оплатить"))
+            try await canteen.category("Начальная школа", .grade, 1...4, [.lunch], roubles: 70)
+            #expect(try await !mother.get("/canteen/meals").body.contains("придётся оплатить"))
+        }
+    }
+
     @Test("Of a meal that was charged twice, the charge that the budget or a subsidy paid stands", arguments: [true, false])
     func doubleCharge(isCategory: Bool) async throws {
         let ledger = try await open(balance: 100)

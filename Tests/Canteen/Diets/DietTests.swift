@@ -17,6 +17,21 @@ import Web
 @Suite("Diets", .serialized, .database(CanteenService.migrations)) struct DietTests {
     let canteen = CanteenOfTests()
 
+    @Test("Only the diets that still hold count towards a child's limit, and the last one may be sent twice")
+    func limit() async throws {
+        try await canteen.open()
+        let change = ChangeDiets(child: canteen.masha, by: canteen.nurse, isNurse: true)
+        func say(_ id: UUID, at now: Date) async throws {
+            try await canteen.database.transaction { [today = canteen.today] in
+                try change.say(id, .diet, "без молока", until: today, in: $0, at: now)
+            }
+        }
+        let ids = (1...ChangeDiets.maximumCount).map { _ in UUID.v7() }
+        for id in ids + ids.suffix(1) { try await say(id, at: canteen.now) }
+        await #expect(throws: ChangeDiets.Refused.tooMany) { try await say(.v7(), at: canteen.now) }
+        try await say(.v7(), at: canteen.now + 86_400)
+    }
+
     @Test("A mother tells of an allergy, the nurse confirms it; teacher, kitchen and cashier read it beside the name")
     func speaks() async throws {
         try await canteen.serve()

@@ -131,6 +131,20 @@ extension CanteenOfTests {
         #expect(try await canteen.confirm(again: [canteen.masha]) == 0)
     }
 
+    @Test("A confirmed second portion is no meal sold twice, in whichever order the sales come", arguments: [false, true])
+    func repeated(isSecondFirst: Bool) async throws {
+        let ledger = try await open()
+        func waiting() async throws -> [MealKind] {
+            try await ledger.answerAll()
+            return try await canteen.database.read { [canteen] in try RepeatedMeal.waiting(at: canteen.school, in: $0).map(\.meal) }
+        }
+        for isSecond in [isSecondFirst, !isSecondFirst] { try await canteen.settle(.lunch, second: isSecond ? [.lunch] : []) }
+        try await canteen.settle(.breakfast)
+        #expect(try await waiting() == [])
+        try await canteen.settle(.lunch)
+        #expect(try await waiting() == [.lunch])
+    }
+
     @Test("A refused sale is no meal: the other side's charge stays, and a refusal with the class is not repeated after a till was paid")
     func refused() async throws {
         let ledger = try await open()
