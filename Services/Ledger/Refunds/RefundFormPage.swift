@@ -235,7 +235,14 @@ struct RefundForm {
 
     /// The child that the path names; where it names a school, the pupil of this request who has left it.
     private func child(of request: UUID, _ visit: Visit) async throws -> UUID {
-        guard case .school(let school) = visit.subject else { return try visit.uuid("child") }
+        guard case .school(let school) = visit.subject else {
+            // What his former school served is that school's to decide.
+            let ofFormerSchool = try await database.rows(
+                "select r.id from refund_request r join meals_account m on m.id = r.account_id where r.id = \(request) and r.school_id <> m.school_id",
+                as: UUID.self)
+            guard ofFormerSchool.isEmpty else { throw Problem.notFound }
+            return try visit.uuid("child")
+        }
         let leavers = try await database.rows(
             """
             select m.person_id from refund_request r join meals_account m on m.id = r.account_id

@@ -78,6 +78,33 @@ import Testing
         }
     }
 
+    @Test("AC-12: the school that served a meal decides about its refund, and the pupil's new school does not")
+    func refundAfterMove() async throws {
+        try await School.run { school, _ in
+            let tutors: [UUID] = [.v7(), .v7()]
+            for (tutor, place) in zip(tutors, [school.id, school.otherSchool]) {
+                let role: RoleHeld = RoleHeld(schoolID: place, role: .tutor, classID: nil)
+                try await school.site.hear(RightsChanged(personID: tutor, version: 1, roles: [role], children: []))
+            }
+            school.setClock(School.october(7))
+            let sale: UUID = try await school.sell(lunchFor: School.prices.lunch, to: .paying, on: School.october(6))
+            try await school.move(.paying, from: school.senior, to: nil, on: School.october(7))
+            let request: AskRefund = AskRefund(
+                id: .v7(), chargeID: Attempt.chargeID(of: sale, number: 1), child: school.id(.paying),
+                amount: Money(kopecks: School.prices.lunch), reason: "Не ела", by: school.accountant)
+            try await school.site.ledger.database.transaction { try request.run(in: $0, at: school.site.now) }
+            try await school.site.withPages(of: tutors.map { ($0, []) }) { (readers: [Browser]) async throws in
+                let end: String = "refunds/\(request.id.text)/confirmation"
+                for path in ["/ledger/children/\(request.child.text)/\(end)", "/ledger/schools/\(school.otherSchool.text)/\(end)"] {
+                    #expect(try await readers[1].post(path).status == .notFound)
+                }
+                #expect(try await readers[0].get("/ledger/refunds").body.contains(school.ledger(end)))
+                #expect(try await readers[0].post(school.ledger(end)).status == .seeOther)
+            }
+            #expect(try await Self.spent(.paying, school) == 0)
+        }
+    }
+
     @Test("BY-01: a meal that offline tills sold three times is listed twice, and each press returns one portion once")
     func soldAgain() async throws {
         try await School.run { school, readers in
