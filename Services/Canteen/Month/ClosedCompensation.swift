@@ -48,7 +48,8 @@ struct ClosedCompensation: Sendable {
         let firstOpen: SheetMonth = SheetMonth(of: closed).next
         let since: Day = today - Self.reach
         let period: [Day] = (0...Self.reach).map { since + $0 }.filter { $0 < firstOpen.first }
-        let listed: [ClosedHomeDay] = try ClosedHomeDay.all(of: school, since: since, before: firstOpen, in: transaction)
+        let listed: [ClosedHomeDay] = try ClosedHomeDay.all(
+            of: school, since: since, before: firstOpen, in: transaction)
         let known: Set<FedDay.Key> = Set(listed.map(\.key))
         let due: [ClosedHomeDay] = try Compensation.due(at: school, on: period, in: transaction).map {
             ClosedHomeDay(

@@ -56,7 +56,8 @@ struct CompensationCorrectionsPage: Page {
         } catch let refused as FieldErrors {
             wrong = refused
         }
-        let form: FormRenderer = FormRenderer(for: visit, typed: chosen.has(choice.days.first) ? chosen.form : nil, errors: wrong)
+        let form: FormRenderer = FormRenderer(
+            for: visit, typed: chosen.has(choice.days.first) ? chosen.form : nil, errors: wrong)
         let changes: [(value: ClosedCompensation.Change, title: String)] = [
             (.strike, visit.tr("Strike out days")), (.restore, visit.tr("Put the days back")),
         ]
@@ -64,9 +65,12 @@ struct CompensationCorrectionsPage: Page {
         title = visit.tr("Corrections of compensation")
         school = read.school
         month = read.closed?.firstOpen.period(visit)
-        list = Routes.address("/canteen/schools/{school}/compensation", id, query: ["month": read.closed?.firstOpen.iso])
+        list = Routes.address(
+            "/canteen/schools/{school}/compensation", id, query: ["month": read.closed?.firstOpen.iso])
         proposals = read.children.compactMap { child in
-            guard let decisions = read.closed?.decisions(.recount, of: child.person), !decisions.isEmpty else { return nil }
+            guard let decisions = read.closed?.decisions(.recount, of: child.person), !decisions.isEmpty else {
+                return nil
+            }
             let amount: Money = decisions.map(\.amount).total
             return Proposal(
                 id: child.id, who: child.who, lines: Self.lines(decisions, visit), amount: amount,
@@ -77,8 +81,10 @@ struct CompensationCorrectionsPage: Page {
             read.children.isEmpty
             ? []
             : [
-                form.field(choice.child, among: read.children.map { (value: $0.id, title: $0.who) }, label: visit.tr("Pupil")),
-                form.field(choice.change, .strike, among: changes), form.field(choice.days.first), form.field(choice.days.last),
+                form.field(
+                    choice.child, among: read.children.map { (value: $0.id, title: $0.who) }, label: visit.tr("Pupil")),
+                form.field(choice.change, .strike, among: changes), form.field(choice.days.first),
+                form.field(choice.days.last),
             ]
         corrections = read.corrections
         address = Routes.address("/canteen/schools/{school}/compensation/corrections", id)
@@ -91,11 +97,15 @@ struct CompensationCorrectionsPage: Page {
     /// Returns nil for a recount that somebody has made meanwhile.
     ///
     /// - Throws: `FieldErrors`.
-    private static func preview(_ chosen: FormReader, _ read: CorrectionsReading, _ form: FormRenderer) throws -> CorrectionPreview? {
+    private static func preview(_ chosen: FormReader, _ read: CorrectionsReading, _ form: FormRenderer) throws
+        -> CorrectionPreview?
+    {
         let visit: Visit = form.visit
         let children: [UUID: UUID] = Dictionary(read.children.map { ($0.id, $0.person) }) { $1 }
-        let draft: CorrectCompensation.Draft = try CorrectCompensation.Draft(chosen, in: read.closed, children: children)
-        guard let closed = read.closed, let child = read.children.first(where: { $0.id == draft.child }), !draft.decisions.isEmpty
+        let draft: CorrectCompensation.Draft = try CorrectCompensation.Draft(
+            chosen, in: read.closed, children: children)
+        guard let closed = read.closed, let child = read.children.first(where: { $0.id == draft.child }),
+            !draft.decisions.isEmpty
         else {
             guard draft.period != nil else { return nil }
             throw FieldErrors(
@@ -111,7 +121,8 @@ struct CompensationCorrectionsPage: Page {
             amountTitle: visit.tr("To the family"),
             notes: isKept ? [visit.tr("No sum changes, and these days are proposed no more.")] : [],
             action: address(of: draft.change, draft.child, in: draft.period, at: closed.school), seen: draft.digest,
-            reason: form.field(CorrectionPreview.inputs.reason, hint: isKept ? nil : visit.tr("It is printed on the list.")),
+            reason: form.field(
+                CorrectionPreview.inputs.reason, hint: isKept ? nil : visit.tr("It is printed on the list.")),
             button: isKept ? visit.tr("Leave as it is") : visit.tr("Make the correction"))
     }
 
@@ -125,7 +136,8 @@ struct CompensationCorrectionsPage: Page {
 
     /// Returns a sentence for the days that come and one for those that go.
     private static func lines(_ decisions: [ClosedCompensation.Decision], _ visit: Visit) -> [String] {
-        Dictionary(grouping: decisions, by: \.standing).sorted { $0.key.rawValue < $1.key.rawValue }.map { standing, own in
+        Dictionary(grouping: decisions, by: \.standing).sorted { $0.key.rawValue < $1.key.rawValue }.map {
+            standing, own in
             let days: String = visit.format.list(of: own.map(\.day.day))
             let sum: String = visit.format.signed(own.map(\.amount).total)
             switch standing {
@@ -156,8 +168,8 @@ private struct CorrectionsReading: Sendable {
         let closed: ClosedCompensation? = try ClosedCompensation(of: id, today: visit.today, in: transaction)
         let made = try transaction.records(
             """
-            select person_id, array_agg(distinct day order by day) as days, sum(amount_kopecks)::bigint as amount, reason,
-                corrected_by, corrected_at
+            select person_id, array_agg(distinct day order by day) as days, sum(amount_kopecks)::bigint as amount,
+                reason, corrected_by, corrected_at
             from corrected_day where school_id = \(id) and day >= \(visit.today - ClosedCompensation.reach)
             group by person_id, reason, corrected_by, corrected_at order by max(id) desc
             """
@@ -168,9 +180,11 @@ private struct CorrectionsReading: Sendable {
                 by: row["corrected_by", as: UUID.self], at: row["corrected_at", as: Date.self]
             )
         }
-        let booked: BookedMonth = try BookedMonth.of(id, closed?.firstOpen ?? SheetMonth(of: visit.today), in: transaction)
+        let booked: BookedMonth = try BookedMonth.of(
+            id, closed?.firstOpen ?? SheetMonth(of: visit.today), in: transaction)
         let named: Set<UUID> = Set((closed?.children ?? []) + made.map(\.person))
-        let naming: MonthNaming = try MonthNaming(booked, people: named, isOfAccounts: false, for: visit, in: transaction)
+        let naming: MonthNaming = try MonthNaming(
+            booked, people: named, isOfAccounts: false, for: visit, in: transaction)
         let people: [UUID] = (closed?.children ?? []).sortedByName { naming.order(of: $0) }
         let ids: [UUID] = try CompensationList.identifiers(of: people, at: id, for: visit, in: transaction)
         let staff: [UUID: PersonRecord] = try Directory.people(made.map(\.by), in: transaction)

@@ -93,7 +93,8 @@ struct CompensationList: Sendable {
             guard !own.isEmpty else { return nil }
             let days = visit.format.list(of: own.map(\.day))
             let sum = visit.format.signed(own.map(\.amount).total)
-            return isFed ? visit.tr("Correction: fed at school on %@, %@", days, sum) : visit.tr("Correction: %@ reckoned anew, %@", days, sum)
+            return isFed
+                ? visit.tr("Correction: fed at school on %@, %@", days, sum) : visit.tr("Correction: %@ reckoned anew, %@", days, sum)
         }
         let decided = Dictionary(grouping: child.corrections.filter { !$0.reason.isEmpty }, by: \.reason).sorted { $0.key < $1.key }
             .map { reason, own in
@@ -121,7 +122,8 @@ struct CompensationList: Sendable {
             let unpaid = child.struck.map { "\(visit.format.list(of: $0.days)): \($0.reason)" } + notes(of: child)
             return TableRow([
                 .number(place + 1), .text(child.who), .text(child.schoolClass), .text(child.documents), .number(child.own.count),
-                .number(child.days(.paid).count), .text(reckoning(of: child)), .text(unpaid.joined(separator: "; ")), .money(child.toBePaid),
+                .number(child.days(.paid).count), .text(reckoning(of: child)), .text(unpaid.joined(separator: "; ")),
+                .money(child.toBePaid),
             ])
         }
         let paid = children.reduce(0) { $0 + $1.days(.paid).count }

@@ -9,7 +9,8 @@ struct CorrectCompensation {
     /// Which correction is meant: the query of its preview, which the confirmation repeats in its query or its body.
     struct Choice: Inputs {
         let child: Input<UUID> = .identifier("child")
-        let change: Input<ClosedCompensation.Change> = .choice("change", .tr("What to do"), of: ClosedCompensation.Change.allCases)
+        let change: Input<ClosedCompensation.Change> = .choice(
+            "change", .tr("What to do"), of: ClosedCompensation.Change.allCases)
         /// Only for striking days out and putting them back.
         let days: PeriodInput = StrikeOutDays.inputs.days
     }
@@ -23,7 +24,8 @@ struct CorrectCompensation {
         let decisions: [ClosedCompensation.Decision]
 
         var digest: String {
-            CorrectionPreview.digest(of: decisions.map { "\($0.day.day.iso) \($0.standing.rawValue) \($0.amount.kopecks)" })
+            CorrectionPreview.digest(
+                of: decisions.map { "\($0.day.day.iso) \($0.standing.rawValue) \($0.amount.kopecks)" })
         }
 
         /// - Parameter children: the children by their ids on the user's page.
@@ -32,9 +34,12 @@ struct CorrectCompensation {
             let visit: Visit = reader.visit
             let (child, change) = try reader.read(choice.child, choice.change)
             let period: ClosedRange<Day>? = change == .strike || change == .restore ? try reader.read(choice.days) : nil
-            guard let closed, let person = children[child] else { throw FieldErrors(choice.child, visit.tr("Choose one.")) }
+            guard let closed, let person = children[child] else {
+                throw FieldErrors(choice.child, visit.tr("Choose one."))
+            }
             if let period, period.upperBound >= closed.firstOpen.first {
-                let input: Input<Day> = period.lowerBound >= closed.firstOpen.first ? choice.days.first : choice.days.last
+                let input: Input<Day> =
+                    period.lowerBound >= closed.firstOpen.first ? choice.days.first : choice.days.last
                 let open: String = SheetMonth(of: period.upperBound).period(visit)
                 throw FieldErrors(input, visit.tr("The list of %@ is open: change its days there.", open))
             }
@@ -63,12 +68,14 @@ struct CorrectCompensation {
             // A confirmation that is sent twice has nothing left to do.
             guard let closed, !draft.decisions.isEmpty else { return false }
             guard draft.digest == seen else {
-                throw FieldErrors(CorrectionPreview.inputs.seen, visit.tr("The difference has just changed. Look at it again."))
+                throw FieldErrors(
+                    CorrectionPreview.inputs.seen, visit.tr("The difference has just changed. Look at it again."))
             }
             try closed.record(draft.decisions, reason: reason, by: visit.viewer.personID, at: visit.now, in: tx)
             return true
         }
         return .seeOther(
-            Routes.address("/canteen/schools/{school}/compensation/corrections", school, query: ["saved": isStored ? 1 : nil]))
+            Routes.address(
+                "/canteen/schools/{school}/compensation/corrections", school, query: ["saved": isStored ? 1 : nil]))
     }
 }

@@ -33,7 +33,8 @@ struct WaitingCorrectionsPage: Page {
                             title: visit.tr("Sold twice on %@", date) + place, count: meals.count,
                             address: DayReportPage.address(of: day, at: school.id)))
                 }
-                let children: Int = try ClosedCompensation(of: school.id, today: visit.today, in: tx)?.waiting.count ?? 0
+                let children: Int =
+                    try ClosedCompensation(of: school.id, today: visit.today, in: tx)?.waiting.count ?? 0
                 guard children > 0 else { continue }
                 lines.append(
                     Line(

@@ -24,7 +24,8 @@ struct RepeatedMeal: Sendable, Equatable {
 
     /// Notes a till's sale that repeats another till's, and its second portions. The caller holds `Serving.lock`.
     static func note(
-        _ sale: UUID, repeating servings: [Serving], secondPortions: Set<MealKind>?, in transaction: borrowing Transaction
+        _ sale: UUID, repeating servings: [Serving], secondPortions: Set<MealKind>?,
+        in transaction: borrowing Transaction
     ) throws {
         let seconds: Set<MealKind> = secondPortions ?? []
         let meals: [MealKind] = Array(seconds.union(servings.filter { $0.till != nil }.map(\.meal)))
@@ -43,7 +44,9 @@ struct RepeatedMeal: Sendable, Equatable {
     /// Returns the meals that wait for a decision, in the order of their sales.
     ///
     /// They follow from the sales as they stand, so one that is undone or refunded in another way waits no more.
-    static func waiting(at school: UUID, on day: Day? = nil, in transaction: borrowing Transaction) throws -> [RepeatedMeal] {
+    static func waiting(at school: UUID, on day: Day? = nil, in transaction: borrowing Transaction) throws
+        -> [RepeatedMeal]
+    {
         let ofDay: SQL = day.map { "and r.day = \($0)" } ?? ""
         let found: [Portion] = try transaction.records(
             """
@@ -58,11 +61,13 @@ struct RepeatedMeal: Sendable, Equatable {
                 select s.subsidy_kopecks + (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
                         where p.sale_id = s.id and p.meal = asked.repeated) as granted,
                     (select coalesce(sum(k.amount_kopecks), 0)::bigint
-                        from attempt a join known_refund k on k.charge_id = a.charge_id where a.sale_id = s.id) as refunded
+                        from attempt a join known_refund k on k.charge_id = a.charge_id
+                        where a.sale_id = s.id) as refunded
             ) paid
             where s.school_id = \(school) and s.class_id is null and s.state = 'completed' and s.undone_because is null
                 and not exists (
-                    select from repeated_meal r where r.sale_id = s.id and r.meal = asked.repeated and r.is_second_portion)
+                    select from repeated_meal r
+                    where r.sale_id = s.id and r.meal = asked.repeated and r.is_second_portion)
             order by granted desc, refunded desc, sold_at, id
             """
         ) { row in
@@ -72,11 +77,15 @@ struct RepeatedMeal: Sendable, Equatable {
         // A refund of the meal's price may have been of this very meal, which must not come back twice.
         let standing: [Portion] = found.filter { $0.refunded < price(of: $0.meal, in: $0.sale) }
         let repeated: [RepeatedMeal] = standing.compactMap { portion in
-            guard let kept = standing.first(where: portion.isSameMeal), kept.sale.id != portion.sale.id else { return nil }
+            guard let kept = standing.first(where: portion.isSameMeal), kept.sale.id != portion.sale.id else {
+                return nil
+            }
             return RepeatedMeal(
                 sale: portion.sale, meal: portion.meal, kept: kept.sale, isReturnable: portion.refunded == .zero)
         }
-        return repeated.sorted { ($0.sale.soldAt, $0.sale.id, $0.meal.rawValue) < ($1.sale.soldAt, $1.sale.id, $1.meal.rawValue) }
+        return repeated.sorted {
+            ($0.sale.soldAt, $0.sale.id, $0.meal.rawValue) < ($1.sale.soldAt, $1.sale.id, $1.meal.rawValue)
+        }
     }
 
     /// Returns a sale's meal to the family, or records it as a second portion.
@@ -89,7 +98,8 @@ struct RepeatedMeal: Sendable, Equatable {
         try Serving.lock([sale.personID], in: transaction)
         _ = try Sale.locked(sale.id, in: transaction)
         let all: [RepeatedMeal] = try waiting(at: sale.schoolID, on: sale.day, in: transaction)
-        guard let found = all.first(where: { $0.sale.id == sale.id && $0.meal == meal }), isSecondPortion || found.isReturnable
+        guard let found = all.first(where: { $0.sale.id == sale.id && $0.meal == meal }),
+            isSecondPortion || found.isReturnable
         else { return false }
         try transaction.execute(
             """
@@ -99,14 +109,17 @@ struct RepeatedMeal: Sendable, Equatable {
                 decided_by = excluded.decided_by, decided_at = excluded.decided_at
             """)
         guard !isSecondPortion else { return true }
-        let anew: SellAnew = SellAnew(sale: found.sale, without: meal, reason: reason, note: "two tills sold the same meal")
+        let anew: SellAnew = SellAnew(
+            sale: found.sale, without: meal, reason: reason, note: "two tills sold the same meal")
         return try anew.run(in: transaction, outbox: outbox).isDone
     }
 
     /// Carries what is noted of a sale over to the one that replaces it.
     ///
     /// - Parameter without: the meal of which a portion was left out; further ones were bought on purpose.
-    static func carry(from sale: UUID, to anew: UUID, without: MealKind?, in transaction: borrowing Transaction) throws {
+    static func carry(
+        from sale: UUID, to anew: UUID, without: MealKind?, in transaction: borrowing Transaction
+    ) throws {
         try note(anew, repeating: [], secondPortions: without.map { [$0] }, in: transaction)
         try transaction.execute(
             """

@@ -34,7 +34,8 @@ struct AskRefund {
         guard
             let (left, school) = try transaction.first(
                 """
-                select k.amount - k.refunded, coalesce(served.school_id, m.school_id) from charge k join meals_account m on m.id = k.account_id
+                select k.amount - k.refunded, coalesce(served.school_id, m.school_id)
+                from charge k join meals_account m on m.id = k.account_id
                 left join lateral (
                     select a.school_id from leg l join account a on a.id = l.account_id
                     where l.movement_id = k.id and a.kind = 'supplier' limit 1

@@ -238,8 +238,10 @@ struct RefundForm {
         guard case .school(let school) = visit.subject else {
             // What his former school served is that school's to decide.
             let ofFormerSchool = try await database.rows(
-                "select r.id from refund_request r join meals_account m on m.id = r.account_id where r.id = \(request) and r.school_id <> m.school_id",
-                as: UUID.self)
+                """
+                select r.id from refund_request r join meals_account m on m.id = r.account_id
+                where r.id = \(request) and r.school_id <> m.school_id
+                """, as: UUID.self)
             guard ofFormerSchool.isEmpty else { throw Problem.notFound }
             return try visit.uuid("child")
         }

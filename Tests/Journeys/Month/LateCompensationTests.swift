@@ -78,7 +78,9 @@ import Testing
         func confirm(_ address: String, _ reason: String) async throws {
             let preview: Corrections.Preview = try #require(try await read(address).preview)
             for _ in 1...2 {
-                #expect(try await accountant.post(preview.action, ["seen": preview.seen, "reason": reason]).status == .seeOther)
+                #expect(
+                    try await accountant.post(preview.action, ["seen": preview.seen, "reason": reason]).status
+                        == .seeOther)
             }
         }
 
@@ -87,7 +89,9 @@ import Testing
         }
     }
 
-    @Test("SM-10, SM-12: a hospital stay learned after the closing is struck once, in the next month, and can be put back")
+    @Test(
+        "SM-10, SM-12: a hospital stay learned after the closing is struck once, in the next month, and can be put back"
+    )
     func hospital() async throws {
         try await School.run { school, readers in
             let desk: Desk = try await Desk(school, readers)
@@ -100,7 +104,9 @@ import Testing
             for form in [["seen": preview.seen, "reason": " "], ["seen": UUID.v7().text, "reason": "Больница"]] {
                 #expect(try await desk.accountant.post(preview.action, form).status == .unprocessableContent)
             }
-            #expect(try await readers.director.post(preview.action, ["seen": preview.seen, "reason": "Нет"]).status == .notFound)
+            #expect(
+                try await readers.director.post(preview.action, ["seen": preview.seen, "reason": "Нет"]).status
+                    == .notFound)
             // November has 18 school days.
             #expect(try await desk.list("2026-11").toBePaid == 18 * Self.rate)
             try await desk.confirm(striking, "Больница")
@@ -120,13 +126,19 @@ import Testing
             school.setClock(School.november(31))
             try await school.close("2026-11", desk.accountant)
             #expect(try await desk.list("2026-12").total == Self.rate)
-            try await desk.confirm(desk.address("restore", from: School.october(20), until: School.october(20)), "Выписан")
-            #expect(try await [desk.list("2026-11").toBePaid, desk.list("2026-12").toBePaid] == [15 * Self.rate, 2 * Self.rate])
+            try await desk.confirm(
+                desk.address("restore", from: School.october(20), until: School.october(20)), "Выписан")
+            #expect(
+                try await [desk.list("2026-11").toBePaid, desk.list("2026-12").toBePaid] == [
+                    15 * Self.rate, 2 * Self.rate,
+                ])
             #expect(try await desk.paper("2026-10") == frozen)
         }
     }
 
-    @Test("SM-9, SM-12: a document from last month brings its days once they are confirmed; a changed calendar may be left alone")
+    @Test(
+        "SM-9, SM-12: a document from last month brings its days once confirmed; a new calendar may be declined"
+    )
     func lateDocument() async throws {
         try await School.run { school, readers in
             let desk: Desk = try await Desk(school, readers)
@@ -157,7 +169,8 @@ import Testing
     func overpaid() async throws {
         try await School.run { school, readers in
             let desk: Desk = try await Desk(school, readers)
-            try await desk.confirm(desk.address("strike", from: School.october(1), until: School.october(7)), "Больница")
+            try await desk.confirm(
+                desk.address("strike", from: School.october(1), until: School.october(7)), "Больница")
             // Of November two days remain.
             try await school.publishCalendar(daysOff: (7...30).map(School.november), version: 2)
             school.setClock(School.november(31))
@@ -182,9 +195,11 @@ import Testing
             let first: Day = try #require(Day("2027-02-01"))
             try await school.site.hear(
                 SchoolDaysChanged(
-                    schoolID: school.id, version: 2, terms: [TermDays(first: first, last: first + 40)], daysOff: [], classDays: []))
+                    schoolID: school.id, version: 2, terms: [TermDays(first: first, last: first + 40)], daysOff: [],
+                    classDays: []))
             school.setClock(first + 30)
-            let list: List = try await readers.accountant.monthPage(school.canteen("compensation?month=2027-02"), as: List.self)
+            let list: List = try await readers.accountant.monthPage(
+                school.canteen("compensation?month=2027-02"), as: List.self)
             #expect(list.toBePaid == 19 * Self.rate)
             let calendar: MealCalendar = try await school.site.canteen.database.read {
                 try MealCalendar.of(school.id, from: first, through: first + 27, in: $0)

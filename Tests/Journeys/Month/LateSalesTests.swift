@@ -30,7 +30,9 @@ import Testing
     }
 
     private static func spent(_ pupil: School.Pupil, _ school: School) async throws -> Int64 {
-        let account: Account? = try await school.site.ledger.database.read { try $0.account(of: school.id(pupil), at: school.site.now) }
+        let account: Account? = try await school.site.ledger.database.read {
+            try $0.account(of: school.id(pupil), at: school.site.now)
+        }
         return 500_000 - (account?.balance.kopecks ?? 0)
     }
 
@@ -54,7 +56,10 @@ import Testing
             #expect(try await Self.booked(.supplier, of: school.id, school) == 2 * lunch + primary)
             #expect(try await Self.booked(.municipality, of: school.id, school) == -primary)
             try await school.refund(lunch, of: offline, to: .paying)
-            #expect(try await school.site.ledger.database.rows("select school_id from refund_request", as: UUID.self) == [school.id])
+            #expect(
+                try await school.site.ledger.database.rows("select school_id from refund_request", as: UUID.self) == [
+                    school.id
+                ])
             #expect(try await Self.booked(.supplier, of: school.id, school) == lunch + primary)
             #expect(try await Self.booked(.supplier, of: school.otherSchool, school) == 0)
             #expect(try await Self.spent(.paying, school) == lunch)
@@ -95,7 +100,10 @@ import Testing
             try await school.site.ledger.database.transaction { try request.run(in: $0, at: school.site.now) }
             try await school.site.withPages(of: tutors.map { ($0, []) }) { (readers: [Browser]) async throws in
                 let end: String = "refunds/\(request.id.text)/confirmation"
-                for path in ["/ledger/children/\(request.child.text)/\(end)", "/ledger/schools/\(school.otherSchool.text)/\(end)"] {
+                for path in [
+                    "/ledger/children/\(request.child.text)/\(end)",
+                    "/ledger/schools/\(school.otherSchool.text)/\(end)",
+                ] {
                     #expect(try await readers[1].post(path).status == .notFound)
                 }
                 #expect(try await readers[0].get("/ledger/refunds").body.contains(school.ledger(end)))
@@ -120,15 +128,19 @@ import Testing
             let waiting: String = try await accountant.get("/canteen/sales/waiting").body
             #expect(waiting.contains("Продано дважды") && waiting.contains(">2<"))
             #expect(try await readers.teacher.post(listed.repeated[0].address, ["meal": "lunch"]).status == .notFound)
-            #expect(try await accountant.post(listed.repeated[0].address, ["meal": "soup"]).status == .unprocessableContent)
+            #expect(
+                try await accountant.post(listed.repeated[0].address, ["meal": "soup"]).status == .unprocessableContent)
             for one in listed.repeated + listed.repeated {
                 async let other: Browser.Seen = accountant.post(one.address, ["meal": "lunch"])
-                let statuses: [HTTPResponse.Status] = try await [accountant.post(one.address, ["meal": "lunch"]).status, other.status]
+                let statuses: [HTTPResponse.Status] = try await [
+                    accountant.post(one.address, ["meal": "lunch"]).status, other.status,
+                ]
                 #expect(statuses == [.seeOther, .seeOther])
                 try await school.site.deliver()
             }
             #expect(try await Self.spent(.paying, school) == School.prices.lunch + 2 * School.prices.bun)
-            #expect(try await Self.booked(.supplier, of: school.id, school) == School.prices.lunch + 2 * School.prices.bun)
+            #expect(
+                try await Self.booked(.supplier, of: school.id, school) == School.prices.lunch + 2 * School.prices.bun)
             #expect(try await Self.report(of: day, accountant).repeated.isEmpty)
             #expect(try await !accountant.get("/canteen/sales/waiting").body.contains("Продано дважды"))
         }
@@ -182,19 +194,29 @@ import Testing
         try await School.run { school, readers in
             func teach(on day: Day) async throws {
                 let lesson: LessonSlot = LessonSlot(
-                    lessonID: .v7(), number: 1, startsAt: .midnight, endsAt: .midnight, subject: "Чтение", isCancelled: false,
+                    lessonID: .v7(), number: 1, startsAt: .midnight, endsAt: .midnight, subject: "Чтение",
+                    isCancelled: false,
                     isClub: false)
                 try await school.site.hear(
-                    ClassDayChanged(classDayID: .v7(), classID: school.senior, schoolID: school.id, day: day, version: 1, lessons: [lesson]))
+                    ClassDayChanged(
+                        classDayID: .v7(), classID: school.senior, schoolID: school.id, day: day, version: 1,
+                        lessons: [lesson]))
             }
             let address: String = school.canteen("month/checks?month=2026-10")
             school.setClock(School.october(2))
-            for day in 1...2 { try await school.confirm(.lunch, of: [.paying], in: school.senior, on: School.october(day)) }
+            for day in 1...2 {
+                try await school.confirm(.lunch, of: [.paying], in: school.senior, on: School.october(day))
+            }
             try await teach(on: School.october(1))
             let partly: Checks = try await readers.accountant.monthPage(address, as: Checks.self)
-            #expect(partly.unchecked.map { "\($0.classes): \($0.days)".replacing("\u{A0}", with: " ") } == ["6 «Б»: 2 октября"])
+            #expect(
+                partly.unchecked.map { "\($0.classes): \($0.days)".replacing("\u{A0}", with: " ") } == [
+                    "6 «Б»: 2 октября"
+                ])
             #expect(partly.passed.first?.contains("кроме 2") == true)
-            #expect(try await readers.accountant.get(school.canteen("month/steps?month=2026-10")).body.contains("Не удалось проверить"))
+            #expect(
+                try await readers.accountant.get(school.canteen("month/steps?month=2026-10")).body.contains(
+                    "Не удалось проверить"))
             try await teach(on: School.october(2))
             let whole: Checks = try await readers.accountant.monthPage(address, as: Checks.self)
             #expect(whole.unchecked.isEmpty && whole.passed.first?.contains("кроме") == false)
