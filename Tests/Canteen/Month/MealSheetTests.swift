@@ -1,0 +1,110 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+
+@Suite("A month's sheet and sums to pay", .serialized, .database(CanteenService.migrations)) struct MealSheetTests {
+    let canteen: CanteenOfTests = CanteenOfTests()
+
+    private struct Sheet: Decodable {
+        struct Pupil: Decodable { let marks: [String] }
+        struct Group: Decodable { let pupils: [Pupil] }
+        struct Row: Decodable { let amounts: [Int64] }
+        struct Accounts: Decodable { let rows: [Row] }
+
+        let groups: [Group]
+        let accounts: Accounts?
+
+        var marks: [String] { groups.flatMap(\.pupils).flatMap(\.marks) }
+    }
+
+    private static func accountant(at counter: Counter) async throws -> Browser {
+        let person: UUID = .v7()
+        let roles: [RoleHeld] = [RoleHeld(schoolID: counter.canteen.school, role: .accountant, classID: nil)]
+        let rights: RightsChanged = RightsChanged(
+            personID: person, version: 1, roles: roles, children: [], ended: false)
+        _ = try await counter.canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        return try await counter.reader(person, sections: ["month"])
+    }
+
+    private static func hear(
+        version: Int64, isClosed: Bool, accounts: [MealMonthAccount] = [], _ canteen: CanteenOfTests
+    ) async throws {
+        let month: MealMonthChanged = MealMonthChanged(
+            monthID: canteen.school, version: version, schoolID: canteen.school,
+            month: SheetMonth(of: canteen.today).first,
+            sums: [], accounts: accounts, until: canteen.now, closedAt: isClosed ? canteen.now : nil)
+        try await canteen.database.transaction {
+            try WhenMonthIsBooked.react(to: Received(month), in: $0, canteen.outbox)
+        }
+    }
+
+    @Test(
+        "SM-6: a paid lunch shows beside a free breakfast, an account's row adds up, and an older sheet stays as signed"
+    )
+    func sheet() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            try await canteen.serve()
+            let ledger: LedgerOfTests = LedgerOfTests(canteen, [canteen.masha: Money(roubles: 500)])
+            let accountant: Browser = try await Self.accountant(at: counter)
+            let path: String = "/canteen/schools/\(canteen.school.text)/meal-sheet"
+            let query: String = "?month=2026-11&class=\(canteen.ownClass.text)"
+            func sheet() async throws -> Sheet {
+                try JSONDecoder().decode(Sheet.self, from: await accountant.bytes("\(path).json\(query)"))
+            }
+            try await canteen.category("Начальная школа", .grade, 1...4, [.breakfast], roubles: 40)
+            try await canteen.sell(.v7(), of: [(try await canteen.item(.breakfast), 1), (canteen.tea, 1)])
+            try await ledger.answerAll()
+            // Neither the parents' part of a breakfast nor tea is another meal.
+            #expect(try await sheet().marks == ["+"])
+            try await canteen.sell([.lunch])
+            try await ledger.answerAll()
+            #expect(try await sheet().marks == ["+•"])
+            let account: MealMonthAccount = MealMonthAccount(
+                personID: canteen.masha, paidIn: Money(roubles: 400),
+                balance: try #require(ledger.balances[canteen.masha]),
+                opening: Money(roubles: 300), transferred: Money(roubles: -200))
+            try await Self.hear(version: 1, isClosed: true, accounts: [account], canteen)
+            #expect(
+                try await sheet().accounts?.rows.map(\.amounts) == [[30_000, 40_000, -20_000, 9_000, 1_500, 39_500]])
+            try await canteen.database.execute("update booked_month set titles = titles - 'marksPaidMeals'")
+            try await canteen.database.execute(
+                "update month_account set opening_kopecks = null, transferred_kopecks = null")
+            let signed: Sheet = try await sheet()
+            #expect(signed.marks == ["+"] && signed.accounts == nil)
+            #expect(try await accountant.get(path + query).body.contains("395,00"))
+        }
+    }
+
+    @Test("SM-10, D-05: a closing tells Ledger each family's sum once, and a reopening takes it back") func due()
+        async throws
+    {
+        try await Counter.story(canteen) { counter in
+            struct Message: Decodable { let data: CompensationChanged }
+            let canteen: CanteenOfTests = counter.canteen
+            try await canteen.serve()
+            let home: MealCategory = try await canteen.category("На дому", .home, 1...11, [], roubles: 168)
+            try await canteen.give(home, to: canteen.timur, from: canteen.today, until: nil)
+            for (version, isClosed) in [false, true, true, false, true].enumerated() {
+                try await Self.hear(version: Int64(version) + 1, isClosed: isClosed, canteen)
+            }
+            let told: [CompensationChanged] = try await canteen.database.rows(
+                "select body from outbox where type = \(CompensationChanged.name) order by seq", as: Data.self
+            ).map { try EventCoding.decoder.decode(Message.self, from: $0).data }
+            #expect(told.map(\.amount.kopecks) == [16_800, 0, 16_800] && Set(told.map(\.compensationID)).count == 1)
+            let page: String = try await Self.accountant(at: counter)
+                .get("/canteen/schools/\(canteen.school.text)/compensation?month=2026-11").body
+            #expect(page.contains("/payouts/\(try #require(told.first).compensationID.text)"))
+            #expect(!page.contains(canteen.timur.text))
+        }
+    }
+}

@@ -1,0 +1,116 @@
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+@Suite("Payouts to families", .database(LedgerService.migrations)) struct PayoutTests {
+    let school: SchoolOfTests = SchoolOfTests()
+
+    private static let order: [String: String] = [
+        "name": "Домова Ирина Петровна", "account": SupplierPaymentTests.account, "bic": "044525225",
+        "bank": "ПАО Сбербанк", "city": "г. Москва", "correspondent": "30101810400000000225", "number": "12",
+        "day": "20.11.2026",
+    ]
+
+    /// Lets Ledger hear of Masha's compensation, and returns its page.
+    private static func list(
+        _ kopecks: Int64, for month: Month, id: UUID = .v7(), version: Int64 = 1, at school: SchoolOfTests
+    ) async throws -> String {
+        let due: CompensationChanged = CompensationChanged(
+            compensationID: id, version: version, schoolID: school.school, personID: school.masha, month: month.first,
+            amount: Money(kopecks: kopecks))
+        try await school.database.transaction { try KnownCompensation.remember(due, version: version, in: $0) }
+        return "/ledger/schools/\(school.school.text)/payouts/\(id.text)"
+    }
+
+    @Test("SM-10, D-05: a compensation gets an order and one mark, and leads to no account") func compensation()
+        async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let root: String = "/ledger/schools/\(school.school.text)"
+            let path: String = try await Self.list(235_256, for: school.october.previous, at: school)
+            #expect(try await accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
+            #expect(try await cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
+            #expect(try await accountant.get("\(path)/order.txt").status == .conflict)
+            for (name, typed) in [("account", "40817810000000000000"), ("inn", "7707083893"), ("name", "")] {
+                let refused = try await accountant.post("\(path)/order", Self.order.merging([name: typed]) { $1 })
+                #expect(
+                    refused.status == .unprocessableContent && refused.body.contains("id=\"\(name)-wrong\""), "\(name)")
+            }
+            for _ in 1...2 { #expect(try await accountant.post("\(path)/order", Self.order).status == .seeOther) }
+            let payer = SupplierPaymentTests.payer.merging(["kbk-compensation": "90507020210153040321"]) { $1 }
+            _ = try await accountant.post("\(root)/supplier/details", payer)
+            let file: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
+            for line in [
+                "Сумма=2352.56", "Получатель=Домова Ирина Петровна", "ПолучательИНН=0",
+                "НазначениеПлатежа=(КБК 90507020210153040321) Компенсация за питание обучающегося за 09.2026. Без НДС.",
+            ] { #expect(file.contains("\n\(line)\n"), "\(line) in \(file)") }
+            let next: String = try await Self.list(100_000, for: school.october, at: school)
+            for page in [path, next, "\(root)/payouts"] {
+                let shown: String = try await accountant.get(page).body + accountant.get("\(page).json").body
+                #expect(shown.contains("Домова Ирина Петровна") && !shown.contains("[["))
+                #expect(!shown.contains(school.masha.text) && !shown.contains("0270"), "\(page)")
+            }
+            #expect(try await accountant.post("\(next)/order", Self.order).body.contains("id=\"number-wrong\""))
+            #expect(
+                try await accountant.post("\(path)/payment", ["paper": "12", "kopecks": "1"]).status
+                    == .unprocessableContent)
+            for _ in 1...2 {
+                #expect(
+                    try await accountant.post("\(path)/payment", ["paper": "12", "kopecks": "235256"]).status
+                        == .seeOther)
+            }
+            #expect(try await accountant.post("\(path)/payment", ["paper": "13"]).body.contains("Это уже выплачено."))
+            #expect(try await accountant.get("\(path)/order.txt").status == .conflict)
+            // A restored Canteen tells the same month again, even under another id.
+            _ = try await Self.list(235_256, for: school.october.previous, version: 2, at: school)
+            #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":100000"#))
+            #expect(try await accountant.post("\(next)/payment", ["paper": "ведомость 4"]).status == .seeOther)
+            #expect(try await !accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
+            #expect(try await accountant.post("\(path)/unmarking", [:]).status == .seeOther)
+            #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
+        }
+    }
+
+    @Test("BY-04: money back by bank gets its order, is then not withdrawn, and leaves the account once") func cashOut()
+        async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let root: String = "/ledger/schools/\(school.school.text)"
+            try await school.topUp(school.masha, 500)
+            let ask: AskCashOut = AskCashOut(
+                id: .v7(), child: school.masha, amount: .roubles(300), way: .bank,
+                details: "Сомова, к/с 30101810400000000225, счёт \(SupplierPaymentTests.account), БИК 044525225",
+                by: school.mother)
+            try await school.database.transaction { try ask.run(in: $0, school.outbox, at: school.now) }
+            let path: String = "\(root)/payouts/\(ask.id.text)"
+            #expect(try await accountant.get("/ledger/cash-outs").body.contains(path))
+            let form: String = try await accountant.get(path).body
+            for value in [SupplierPaymentTests.account, "044525225"] { #expect(form.contains("value=\"\(value)\"")) }
+            _ = try await accountant.post("\(root)/supplier/details", SupplierPaymentTests.payer)
+            #expect(try await accountant.post("\(path)/order", Self.order).status == .seeOther)
+            let file: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
+            #expect(file.contains("Сумма=300.00") && file.contains("лицевой счёт 0270000001"))
+            let withdrawal: String = "/ledger/children/\(school.masha.text)/cash-outs/\(ask.id.text)/withdrawal"
+            #expect(try await cabinet.mother().post(withdrawal, [:]).body.contains("уже составила платёжное поручение"))
+            for _ in 1...2 {
+                #expect(try await accountant.post("\(path)/payment", ["paper": "12"]).status == .seeOther)
+            }
+            #expect(try await accountant.post("\(path)/unmarking", [:]).status == .notFound)
+            let account: Account? = try await school.database.read { try $0.account(of: school.masha, at: school.now) }
+            #expect(account?.balance == .roubles(200) && account?.held == .zero)
+            #expect(try await accountant.get("\(root)/supplier").body.contains(#"value="13""#))
+            #expect(try await school.firstDifference() == nil)
+        }
+    }
+}
