@@ -60,6 +60,7 @@ import Web
                         try WhenLedgerAnswers.remember(refunds.map { ($0.event.account, $0.epoch) }, in: tx)
                         try KnownCharges.remember(refunds, in: tx)
                     },
+                    .each(MealsRecounted.self) { heard, tx, _ in try BudgetParts.remember(heard.event, in: tx) },
                     .each(DayBooked.self) { heard, tx, _ in try BookedDay.remember(heard, in: tx) }.kept(in: "booked_day"),
                     .each(BooksRewound.self) { heard, tx, _ in try CompareSales.react(to: heard.event, in: tx) },
                     .batch(ChargesBooked.self) { heard, tx, _ in try BookedCharges.remember(heard, in: tx) },

@@ -9,7 +9,7 @@ enum LedgerHearings {
     static var all: [Hearing] {
         [
             directory, pupils, charges, WhenPupilIsTransferred.hearing, KnownTill.hearing, KnownBans.hearing, WhenProgrammeIsChosen.hearing,
-            ReportCharges.hearing, WhenFundingIsAsked.hearing, KnownCategories.hearing, KnownCompensation.hearing,
+            ReportCharges.hearing, WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
             WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
         ]
     }

@@ -40,6 +40,7 @@ extension LedgerRoutes {
         }
         book.form(
             "/ledger/children/{child}/charges/{charge}/refund", .askRefund, about: .child(parameter: "child"),
+            inputs: RefundInputs.amount.optional.and(RefundInputs.lines).and(RefundInputs.reason),
             again: { try await RefundFormPage(for: $0, database, wrong: $1) }
         ) { try await refunds.ask($0) }
         book.form(

@@ -56,6 +56,7 @@ struct LedgerRoutes {
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
+        RecountForm(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         FundingRoutes(database: database).add(to: &book)
         addDeskDays(to: &book)

@@ -230,7 +230,7 @@ public struct MealBenefit: Codable, Sendable, Equatable {
 public struct BudgetPart: Codable, Sendable, Equatable {
     public let categoryID: UUID
     public let meal: String
-    /// Above zero.
+    /// Above zero in every message.
     public let amount: Money
 
     public init(categoryID: UUID, meal: String, amount: Money) {

@@ -97,7 +97,7 @@ public enum EventCatalogue {
         (
             "canteen",
             people + [
-                MealMonthChanged.self, AttendanceChanged.self, ClassDayChanged.self,
+                MealMonthChanged.self, MealsRecounted.self, AttendanceChanged.self, ClassDayChanged.self,
                 ChargeAccepted.self, ChargeDeclined.self, ChargeWithdrawn.self, AccountChanged.self,
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
@@ -131,7 +131,7 @@ public enum EventCatalogue {
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
-                MealEntitlementEnding.self,
+                MealEntitlementEnding.self, MealsRecounted.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
             ]

@@ -25,11 +25,13 @@ public struct RefundPosted: Event {
     public let budget: [BudgetPart]?
     /// The lines of the charge that it gives back; nil where it names none.
     public let lines: [RefundedLine]?
+    /// What of the amount went back to subsidies; nil for nothing.
+    public let subsidised: Money?
 
     public init(
         refundID: UUID, chargeID: UUID, saleID: UUID, personID: UUID, amount: Money, kind: PurchaseKind, what: String,
         reason: String, askedBy: UUID, confirmedBy: UUID, postedAt: Date, account: AccountState,
-        month: Day? = nil, budget: [BudgetPart]? = nil, lines: [RefundedLine]? = nil
+        month: Day? = nil, budget: [BudgetPart]? = nil, lines: [RefundedLine]? = nil, subsidised: Money? = nil
     ) {
         self.refundID = refundID
         self.chargeID = chargeID
@@ -46,6 +48,7 @@ public struct RefundPosted: Event {
         self.month = month
         self.budget = budget
         self.lines = lines
+        self.subsidised = subsidised
     }
 
     public var aggregate: UUID { chargeID }
@@ -55,7 +58,8 @@ public struct RefundPosted: Event {
             refundID: Example.refund, chargeID: Example.charge, saleID: Example.sale, personID: Example.child,
             amount: Money(kopecks: 4_500), kind: .personal, what: "Обед № 2", reason: "Пробили дважды",
             askedBy: Example.guardian, confirmedBy: Example.cashier, postedAt: Example.moment, account: .example,
-            month: Example.month, budget: [.example], lines: [RefundedLine(line: 0, amount: Money(kopecks: 4_500))])
+            month: Example.month, budget: [.example], lines: [RefundedLine(line: 0, amount: Money(kopecks: 4_500))],
+            subsidised: Money(kopecks: 1_000))
     }
 }
 

@@ -18,6 +18,7 @@ public enum RecountCause: String, DescribedEnum {
 /// A correcting entry about one sale. The supplier keeps what he was paid.
 public struct MealCorrection: Codable, Sendable, Equatable {
     public let correctionID: UUID
+    public let chargeID: UUID
     public let saleID: UUID
     /// The day of the meal.
     public let day: Day
@@ -34,10 +35,11 @@ public struct MealCorrection: Codable, Sendable, Equatable {
     public let returned: [BudgetPart]
 
     public init(
-        correctionID: UUID, saleID: UUID, day: Day, month: Day, cause: RecountCause, family: Money, subsidies: Money,
-        claimed: [BudgetPart], returned: [BudgetPart]
+        correctionID: UUID, chargeID: UUID, saleID: UUID, day: Day, month: Day, cause: RecountCause, family: Money,
+        subsidies: Money, claimed: [BudgetPart], returned: [BudgetPart]
     ) {
         self.correctionID = correctionID
+        self.chargeID = chargeID
         self.saleID = saleID
         self.day = day
         self.month = month
@@ -79,8 +81,8 @@ public struct MealsRecounted: Event {
 
     public static var example: MealsRecounted {
         let correction: MealCorrection = MealCorrection(
-            correctionID: Example.topUp, saleID: Example.sale, day: Example.day, month: Example.month,
-            cause: .raised, family: Money(kopecks: 6_200), subsidies: .zero,
+            correctionID: Example.topUp, chargeID: Example.charge, saleID: Example.sale, day: Example.day,
+            month: Example.month, cause: .raised, family: Money(kopecks: 6_200), subsidies: .zero,
             claimed: [BudgetPart(categoryID: Example.mealEntitlement, meal: "lunch", amount: Money(kopecks: 8_200))],
             returned: [.example])
         return MealsRecounted(

@@ -31,7 +31,8 @@ import Testing
         "Ledger": [
             "Books", "Calendar", "Corrections",
             "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
-            "Allowances", "Charging", "Failover", "Refunds", "Statement", "Subsidies", "BankTransfers", "Partners",
+            "Allowances", "Charging", "Failover", "Refunds", "Statement", "Recounts",
+            "Subsidies", "BankTransfers", "Partners",
             "CardPayments", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "PaidServices", "YearChange",
             "Certificates", "MealMonth", "Supplier", "Settlement", "ClassBalances", "SchoolToday", "Export", "Commands",
         ],

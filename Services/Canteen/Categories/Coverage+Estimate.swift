@@ -8,17 +8,15 @@ extension Coverage {
     ///
     /// - Parameter prices: of one portion of each meal that the child eats on the day.
     func budgetParts(of prices: [MealKind: Money]) -> [MealKind: Money] {
-        var left: [Money] = categories.map { max(.zero, $0.rate - $0.paid) }
-        var parts: [MealKind: Money] = [:]
-        for meal in MealKind.allCases {
-            guard let price = prices[meal] else { continue }
-            let covering: [Int] = categories.indices.filter { categories[$0].meals.contains(meal) }
-            guard let payer = covering.max(by: { min(price, left[$0]) < min(price, left[$1]) }) else { continue }
-            let part: Money = min(price, left[payer])
-            parts[meal] = part
-            left[payer] -= part
+        let portions: [SoldPortions] = prices.map { SoldPortions(meal: $0.rawValue, ration: "", price: $1, quantity: 1) }
+        let sale: BudgetDay.Sale = BudgetDay.Sale(
+            id: school, soldAt: .distantPast, portions: portions, left: portions.map(\.price).total, refunded: [])
+        let rests: [BudgetDay.Category] = categories.map {
+            BudgetDay.Category(id: $0.id, meals: $0.meals.map(\.rawValue), rate: $0.rate - $0.paid, isByGrade: $0.isFirst)
         }
-        return parts
+        let parts: [BudgetPart] = BudgetDay(sales: [sale], categories: rests).parts[sale.id] ?? []
+        return Dictionary(
+            parts.compactMap { part in MealKind(rawValue: part.meal).map { ($0, part.amount) } }, uniquingKeysWith: +)
     }
 
     /// Estimates what the budget would have paid of a sale that was refused; nil for nothing.

@@ -9,8 +9,12 @@ struct Coverage: Sendable, Equatable {
         let id: UUID
         let meals: [MealKind]
         let rate: Money
+        var isByGrade: Bool = false
         /// How much the category has paid for the child that day, by Ledger's latest events.
         let paid: Money
+
+        /// Whether it pays before the others: one by grade does, until it has paid something that day.
+        var isFirst: Bool { isByGrade && paid <= .zero }
     }
 
     /// What a till needs of a category to estimate the price; the estimate is only shown and decides nothing.
@@ -20,6 +24,8 @@ struct Coverage: Sendable, Equatable {
         let meals: [String]
         /// The kopecks left of the day's rate.
         let left: Int64
+        /// Whether it pays before the others.
+        let first: Bool
     }
 
     let school: UUID
@@ -29,14 +35,17 @@ struct Coverage: Sendable, Equatable {
     /// Those by grade come first, then those with fewer meals, so that the other one remains for the next meal.
     var categories: [Category]
 
-    var offers: [Offer] { categories.map { Offer(meals: $0.meals.map(\.rawValue), left: max(.zero, $0.rate - $0.paid).kopecks) } }
+    var offers: [Offer] {
+        categories.map { Offer(meals: $0.meals.map(\.rawValue), left: max(.zero, $0.rate - $0.paid).kopecks, first: $0.isFirst) }
+    }
 
     /// Returns what a charge asks the budget to pay: one portion of each covered meal, in the order of the day.
     ///
     /// - Parameter seconds: the meals sold only as second portions, which the budget does not cover.
     func benefit(for portions: [SoldPortions], but seconds: Set<MealKind> = []) -> MealBenefit? {
         let covered = MealKind.allCases.filter { !seconds.contains($0) }.compactMap { meal -> CoveredPortion? in
-            let covers = categories.filter { $0.meals.contains(meal) }.map { MealCover(categoryID: $0.id, rate: $0.rate) }
+            let covers = categories.filter { $0.meals.contains(meal) }
+                .map { MealCover(categoryID: $0.id, rate: $0.rate, isByGrade: $0.isByGrade ? true : nil) }
             guard !covers.isEmpty, let price = portions.filter({ $0.meal == meal.rawValue }).map(\.price).max() else { return nil }
             return CoveredPortion(meal: meal.rawValue, price: price, covers: covers)
         }
@@ -47,7 +56,7 @@ struct Coverage: Sendable, Equatable {
     static func of(_ children: [UUID], at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Coverage] {
         let found = try transaction.records(
             """
-            select e.person_id, e.grade, c.id, c.meals,
+            select e.person_id, e.grade, c.id, c.meals, e.kind = 'grade' as is_by_grade,
                 (select r.amount_kopecks from meal_rate r where r.category_id = c.id and r.from_on <= \(day)
                     order by r.from_on desc limit 1) as rate,
                 (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
@@ -58,7 +67,8 @@ struct Coverage: Sendable, Equatable {
             """
         ) { row in
             let category = try Category(
-                id: row["id"], meals: row["meals", as: [String].self].compactMap(MealKind.init), rate: row["rate"], paid: row["paid"])
+                id: row["id"], meals: row["meals", as: [String].self].compactMap(MealKind.init), rate: row["rate"],
+                isByGrade: row["is_by_grade"], paid: row["paid"])
             return try (row["person_id", as: UUID.self], Coverage(school: school, grade: row["grade"], categories: [category]))
         }
         return Dictionary(found) { Coverage(school: school, grade: $0.grade, categories: $0.categories + $1.categories) }

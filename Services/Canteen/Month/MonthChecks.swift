@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -8,9 +9,9 @@ struct MonthChecks: Sendable {
     enum Kind: String, Sendable, CaseIterable {
         /// A child was charged for a day on which he was absent, by the attendance register or a parents' note.
         case absent
-        /// The budget paid, but by today's data the category does not hold on that day, or its rate is lower.
+        /// A category has paid more than it owes by today's documents and rates (`BudgetDay`).
         case overclaimed
-        /// A category covers the meal, but the family paid: its document was entered later.
+        /// The budget has paid less than it owes.
         case unclaimed
         /// A sale or its reversal that Ledger has not answered, or that a comparison could not settle.
         case unsettled
@@ -41,6 +42,7 @@ struct MonthChecks: Sendable {
         let from: Day
         let until: Day
         let meals: [String]
+        let isByGrade: Bool
         let rates: [(from: Day, amount: Money)]
 
         func rate(on day: Day) -> Money? { from <= day && day <= until ? rates.last { $0.from <= day }?.amount : nil }
@@ -63,15 +65,18 @@ struct MonthChecks: Sendable {
 
         let holdings = try Self.holdings(at: school, in: month, transaction)
         let ofPupils = Dictionary(grouping: holdings, by: \.person)
-        for day in fed {
-            let held = ofPupils[day.person] ?? []
-            let excess = day.parts.map { part in
-                max(.zero, part.amount - (held.filter { $0.category == part.category }.compactMap { $0.rate(on: day.day) }.max() ?? .zero))
-            }.total
-            if excess > .zero { found.append(Finding(kind: .overclaimed, subject: .pupil(day.person), day: day.day, amount: excess)) }
-            let isCovered = held.contains { $0.rate(on: day.day) != nil && $0.meals.contains(where: day.meals.contains) }
-            if isCovered, day.parts.isEmpty, day.sums.parents > .zero, !away.contains(day.key) {
-                found.append(Finding(kind: .unclaimed, subject: .pupil(day.person), day: day.day, amount: day.sums.parents))
+        let covered = fed.filter { ofPupils[$0.person] != nil || !$0.parts.isEmpty }
+        let sales = try MealSales(of: Array(Set(covered.map(\.person))), at: school, in: month, transaction)
+        for day in covered {
+            let held = (ofPupils[day.person] ?? []).compactMap { one in
+                one.rate(on: day.day).map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }
+            }
+            let differences = sales.differences(of: day, held)
+            if differences.total > .zero {
+                found.append(Finding(kind: .unclaimed, subject: .pupil(day.person), day: day.day, amount: differences.total))
+            } else if !differences.isEmpty {
+                let excess = -differences.filter { $0 < .zero }.total
+                found.append(Finding(kind: .overclaimed, subject: .pupil(day.person), day: day.day, amount: excess))
             }
         }
 
@@ -91,21 +96,23 @@ struct MonthChecks: Sendable {
         try transaction.records(
             """
             with category as materialized (
-                select c.id, c.meals, array(select from_on from meal_rate where category_id = c.id order by from_on) as rate_days,
+                select c.id, c.meals, c.kind, array(select from_on from meal_rate where category_id = c.id order by from_on) as rate_days,
                     array(select amount_kopecks from meal_rate where category_id = c.id order by from_on) as rates
                 from meal_category c where c.school_id = \(school) and c.kind <> 'home'
             ), held as materialized (
                 select person_id, class_id, category_id, from_on, until_on from entitled
                 where school_id = \(school) and kind <> 'home' and from_on <= \(month.last) and until_on >= \(month.first)
             )
-            select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates
+            select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates,
+                c.kind = 'grade' as is_by_grade
             from held e join category c on c.id = e.category_id
             """
         ) { row in
             try Holding(
                 person: row["person_id"], classID: row["class_id"], category: row["category_id"], from: row["from_on"],
                 until: row["until_on"],
-                meals: row["meals"], rates: zip(row["rate_days", as: [Day].self], row["rates", as: [Money].self]).map { ($0, $1) })
+                meals: row["meals"], isByGrade: row["is_by_grade"],
+                rates: zip(row["rate_days", as: [Day].self], row["rates", as: [Money].self]).map { ($0, $1) })
         }
     }
 

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -22,6 +23,8 @@ struct MonthChecksPage: Page {
         let count: Int
         let items: [Item]
         let isOpen: Bool
+        /// The address of Ledger's recount, where that settles it and the reader may.
+        var recount: String?
     }
 
     /// Days on which classes ate, and which could not be held against the register.
@@ -54,13 +57,15 @@ struct MonthChecksPage: Page {
         months = month.pager(visit) { Routes.address("/canteen/schools/{school}/month/checks", id, query: ["month": $0]) }
         agreement = AgreementShown(read.agreement, naming)
         let found = Dictionary(grouping: read.findings, by: \.kind)
+        let recount = read.mayRecount ? Routes.address("/ledger/schools/{school}/recount", id, query: ["month": month.iso]) : nil
         let first = MonthChecks.Kind.allCases.first { found[$0] != nil }
         checks = MonthChecks.Kind.allCases.compactMap { kind in
             guard let findings = found[kind] else { return nil }
             let items = Dictionary(grouping: findings, by: \.subject).map { Self.item($0.key, $0.value, naming) }
             return Check(
                 kind: kind.rawValue, title: kind.title(visit), advice: kind.advice(visit), count: items.count,
-                items: items.sorted { $0.who.folded.compare($1.who.folded, options: .numeric) == .orderedAscending }, isOpen: kind == first)
+                items: items.sorted { $0.who.folded.compare($1.who.folded, options: .numeric) == .orderedAscending }, isOpen: kind == first,
+                recount: kind == .overclaimed || kind == .unclaimed ? recount : nil)
         }
         passed = MonthChecks.Kind.allCases.filter { found[$0] == nil }.map { kind in
             guard kind == .absent, let days = read.uncheckedDays else { return kind.title(visit) }
@@ -88,7 +93,7 @@ struct MonthChecksPage: Page {
             let lines = Routes.address(
                 "/canteen/schools/{school}/meal-sheet/lines", booked.school,
                 query: ["month": booked.month.iso, "class": naming.roster.seat(of: pupil, on: first)?.classID, "child": pupil])
-            let isRefundable = !naming.isNamed && findings.contains { $0.kind == .absent || $0.kind == .overclaimed }
+            let isRefundable = !naming.isNamed && findings.contains { $0.kind == .absent }
             let statement = Routes.address("/ledger/children/{child}/statement", pupil, query: ["month": booked.month.iso])
             return Item(
                 who: naming.pupil(pupil), schoolClass: naming.schoolClass(of: pupil, on: first), days: list,
@@ -181,6 +186,7 @@ struct MonthAgreementPage: Page {
 private struct CheckedMonth: Sendable {
     let naming: MonthNaming
     let agreement: MonthAgreement
+    let mayRecount: Bool
     /// The problems found; empty in a closed month, to which today's documents and rates do not apply.
     let findings: [MonthChecks.Finding]
     /// By class, the days with meals for which no lessons are known.
@@ -196,6 +202,7 @@ private struct CheckedMonth: Sendable {
         let days = booked.isClosed ? [] : try FedDay.all(of: booked, in: transaction)
         naming = try MonthNaming(booked, people: Set(days.map(\.person)), for: visit, in: transaction)
         agreement = try MonthAgreement(of: booked, in: transaction)
+        mayRecount = try Directory.decide(visit.viewer, .closeMealMonth, about: visit.subject, on: visit.today, in: transaction) == .allowed
         findings =
             booked.isClosed ? [] : try MonthChecks(of: booked, days: days, naming.roster, today: visit.today, in: transaction).findings
         let fed: [FedDay.Key] = days.map(\.key).filter { booked.month.contains($0.day) }
@@ -222,9 +229,9 @@ extension MonthChecks.Kind {
                 "By the register or a note the child was away. Ask the class teacher, whose sheet has the names. If he did not eat, dispute the charge."
             )
         case .overclaimed:
-            visit.tr("The document's term or the rate was changed after these meals. Correct it, or ask for a refund of the meals.")
+            visit.tr("A document or a rate was changed after these meals. If the change is right, the accountant recounts them.")
         case .unclaimed:
-            visit.tr("The category was entered after these meals. They stay as they were paid, and the budget is not asked for them.")
+            visit.tr("A document was entered or a rate raised after these meals. The accountant's recount gives the families their money back.")
         case .unsettled:
             visit.tr("The books have not answered, or hold something else. What is settled after the closing stands in the next month.")
         case .unconfirmed:

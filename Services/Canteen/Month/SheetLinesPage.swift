@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The charges, refunds and reversals behind a row or a day of a class's sheet.
+/// The charges, refunds, corrections and reversals behind a row or a day of a class's sheet.
 struct SheetLinesPage: Page {
     struct Line: Encodable, Sendable, Equatable {
         let title: String
@@ -48,7 +48,8 @@ struct SheetLinesPage: Page {
             let movements = try tx.records(
                 """
                 select m.person_id, m.day, m.meal, m.kind, m.cost, m.budget, m.subsidy
-                from \(read.booked.movements(of: Array(Set(keys.map(\.person))))) m where m.cost <> 0 order by m.day, m.made_at, m.kind, m.id
+                from \(read.booked.movements(of: Array(Set(keys.map(\.person))))) m
+                where m.cost <> 0 or m.kind = 'correction' order by m.day, m.made_at, m.kind, m.id
                 """
             ) { row in
                 try Movement(
@@ -78,7 +79,7 @@ struct SheetLinesPage: Page {
         about = "\(visit.tr("Meal sheet, %@", naming.schoolClass(schoolClass))) · \(booked.month.period(visit))"
         let ordered = child == nil ? movements.sorted { naming.order(of: $0.person) < naming.order(of: $1.person) } : movements
         lines = ordered.map { one in
-            let way = ["refund": visit.tr("refunded since"), "reversal": visit.tr("the sale was undone")][one.kind]
+            let way = ["refund": visit.tr("refunded since"), "reversal": visit.tr("the sale was undone"), "correction": visit.tr("recounted")][one.kind]
             let what = [child == nil && day == nil ? date(one.day) : nil, one.meal.map { visit.tr($0.title) }, way].compactMap(\.self)
             return line(child == nil ? naming.pupil(one.person) : date(one.day), what.joined(separator: ", "), one.sums)
         }

@@ -197,9 +197,10 @@ enum KnownCharges {
         let refunds = refunds.map(\.event)
         try transaction.execute(
             """
-            insert into known_refund (id, charge_id, person_id, amount_kopecks, posted_at, month, budget_kopecks)
+            insert into known_refund (id, charge_id, person_id, amount_kopecks, posted_at, month, budget_kopecks, lines, subsidy_kopecks)
             select * from unnest(\(refunds.map(\.refundID)), \(refunds.map(\.chargeID)), \(refunds.map(\.personID)), \(refunds.map(\.amount)),
-                \(refunds.map(\.postedAt)), \(refunds.map(\.month)), \(refunds.map { $0.budget?.amount ?? .zero }))
+                \(refunds.map(\.postedAt)), \(refunds.map(\.month)), \(refunds.map { $0.budget?.amount ?? .zero }),
+                \(refunds.map { $0.lines.map { JSON($0) } }), \(refunds.map { $0.subsidised ?? .zero }))
             on conflict (id) do nothing
             """)
         try BudgetParts.remember(refunds, in: transaction)

@@ -52,7 +52,7 @@ struct ShiftGoods: Sendable {
         let isOfAllTills = visit.isAsked(Self.query.all)
         let day = min(visit.query(Self.query.day) ?? today, today)
         let sales: SQL = """
-            select id, state, items, portions, amount_kopecks, budget_kopecks, case
+            select id, state, items, portions, amount_kopecks, \(Sale.corrected("budget_kopecks")) as budget_kopecks, case
                 when class_id is not null then 'classes' when \(isOfAllTills) or sold_by = \(visit.viewer.personID) then 'own' else 'others'
             end as source
             from sale where school_id = \(school.id) and day = \(day) and state in ('pending', 'completed')

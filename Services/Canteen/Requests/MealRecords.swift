@@ -29,11 +29,15 @@ struct MealRecords: Sendable {
         diets = try Diet.of(children, on: day, in: transaction)
         let bills = try transaction.records(
             """
-            select s.person_id, s.school_id, s.meal, s.id, s.class_id, s.state, s.reason, s.amount_kopecks, s.budget_kopecks,
-                s.subsidy_kopecks,
+            select s.person_id, s.school_id, s.meal, s.id, s.class_id, s.state, s.reason, s.amount_kopecks,
+                s.budget_kopecks + recounted.budget as budget_kopecks, s.subsidy_kopecks + recounted.subsidy as subsidy_kopecks,
                 s.undone_because is not null as is_taken_back, \(Serving.isRefunded) as is_refunded,
                 (select paid.charged_on from attempt paid where paid.sale_id = s.id and paid.state = 'accepted') as charged_on
             from \(Serving.sales(of: children, on: day))
+            cross join lateral (
+                select coalesce(sum(k.budget_kopecks), 0)::bigint as budget, coalesce(sum(k.subsidy_kopecks), 0)::bigint as subsidy
+                from known_correction k where k.sale_id = s.id
+            ) recounted
             where s.school_id = any(\(schools)) and s.class_id is not null
             order by s.state <> 'undone', s.received_at
             """

@@ -56,11 +56,44 @@ enum BudgetParts {
         try store(told, sign: -1, in: transaction)
     }
 
-    /// Deletes the budget parts and month of a charge that Ledger does not have, for example after a restore.
+    /// Stores a recount's corrections. One that a restored Ledger has posted anew replaces the one that it lost.
+    static func remember(_ recount: MealsRecounted, in transaction: borrowing Transaction) throws {
+        let all: [MealCorrection] = recount.corrections
+        let ids: [UUID] = all.map(\.correctionID)
+        try transaction.execute("delete from budget_part where movement_id = any(\(ids))")
+        try transaction.execute(
+            """
+            insert into known_correction
+                (correction_id, charge_id, sale_id, month, budget_kopecks, subsidy_kopecks, posted_at)
+            select told.*, \(recount.at)
+            from unnest(\(ids), \(all.map(\.chargeID)), \(all.map(\.saleID)), \(all.map(\.month)),
+                \(all.map { $0.claimed.amount - $0.returned.amount }), \(all.map { -$0.subsidies }))
+                as told (id, charge_id, sale_id, month, budget, subsidy)
+            where exists (select from sale where id = told.sale_id offset 0)
+            on conflict (correction_id) do update set month = excluded.month, posted_at = excluded.posted_at,
+                budget_kopecks = excluded.budget_kopecks, subsidy_kopecks = excluded.subsidy_kopecks
+            """)
+        func told(_ parts: KeyPath<MealCorrection, [BudgetPart]>) -> [Told] {
+            all.flatMap { one in
+                one[keyPath: parts].map { Told(movement: one.correctionID, sale: one.saleID, part: $0, month: one.month) }
+            }
+        }
+        try store(told(\.claimed), sign: 1, in: transaction)
+        try store(told(\.returned), sign: -1, in: transaction)
+    }
+
+    /// Deletes the budget parts, corrections and month of a charge that Ledger does not have, for example after a restore.
     static func forget(_ charge: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
-            with lost as (delete from budget_part where movement_id = any(\([charge, reversal(of: charge)])))
+            with corrections as (
+                delete from known_correction
+                where sale_id = (select sale_id from attempt where charge_id = \(charge)) and charge_id = \(charge)
+                returning correction_id
+            ), lost as (
+                delete from budget_part
+                where movement_id = any(\([charge, reversal(of: charge)])::uuid[] || array(select correction_id from corrections))
+            )
             update attempt set month = null, withdrawn_in = null where charge_id = \(charge) and month is not null
             """)
     }

@@ -45,7 +45,18 @@ struct Sale: Sendable, Equatable {
         id, school_id, till_id, till_name, person_id, kind, meal, amount_kopecks, items, sold_at, day, state, reason,
         available_kopecks, limit_left_kopecks, banned, undone_because, budget_kopecks, subsidy_kopecks
         """
-    static let columns: SQL = "select \(list) from sale"
+    /// Reads sales with the budget's and the subsidies' parts as recounts have left them.
+    static let columns: SQL = """
+        select id, school_id, till_id, till_name, person_id, kind, meal, amount_kopecks, items, sold_at, day, state, reason,
+            available_kopecks, limit_left_kopecks, banned, undone_because, \(corrected("budget_kopecks")) as budget_kopecks,
+            \(corrected("subsidy_kopecks")) as subsidy_kopecks
+        from sale
+        """
+
+    /// A column of the sale in scope, with what its corrections have added.
+    static func corrected(_ column: SQL) -> SQL {
+        "(\(column) + (select coalesce(sum(k.\(column)), 0)::bigint from known_correction k where k.sale_id = id))"
+    }
 
     static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [Sale] {
         try transaction.records(sql, as: Sale.self)

@@ -39,7 +39,7 @@ struct Serving: Sendable, Equatable {
         let found = try transaction.records(
             """
             select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till,
-                \(refunded) as was_refunded
+                \(refunded) as was_refunded, \(refundedMeals) as refunded_meals
             from \(sales(of: children, on: day))
             where s.meal <> 'buffet' and s.undone_because is null
                 and (s.state = 'completed'
@@ -56,7 +56,10 @@ struct Serving: Sendable, Equatable {
             let inBasket = try meals(among: row["items", as: JSON<[SoldItem]>.self].value)
             let kinds = MealKind.allCases.filter { $0 == first || inBasket.contains($0) }
             let wasRefunded: Bool = try row["was_refunded"]
-            let servings = kinds.map { Serving(sale: sale, meal: $0, till: till, soldAt: soldAt, wasRefunded: wasRefunded) }
+            let gone: [String] = try row["refunded_meals"]
+            let servings = kinds.map {
+                Serving(sale: sale, meal: $0, till: till, soldAt: soldAt, wasRefunded: wasRefunded || gone.contains($0.rawValue))
+            }.filter { withRefunded || !$0.wasRefunded }
             return try (row["person_id", as: UUID.self], servings)
         }
         return Dictionary(found, uniquingKeysWith: +)
@@ -72,10 +75,25 @@ struct Serving: Sendable, Equatable {
         """
     }
 
-    /// The condition that all of the sale `s` has been refunded.
+    /// An array of the meals of the sale `s` whose lines were refunded in full.
+    private static let refundedMeals: SQL = """
+        array(
+            select sold.portions ->> 'meal'
+            from jsonb_array_elements(s.portions) with ordinality as sold (portions, place)
+            cross join lateral (
+                select coalesce(sum(l.amount), 0) as amount from attempt a join known_refund r on r.charge_id = a.charge_id
+                cross join jsonb_to_recordset(r.lines) as l (line integer, amount bigint)
+                where a.sale_id = s.id and l.line = sold.place - 1
+            ) back
+            group by 1
+            having sum(back.amount) >= greatest(sum((sold.portions ->> 'price')::bigint * (sold.portions ->> 'quantity')::bigint), 1))
+        """
+
+    /// The condition that all of the sale `s` has been refunded, or all of its meals.
     static let isRefunded: SQL = """
-        (s.amount_kopecks <= coalesce(
-            (select sum(r.amount_kopecks) from attempt a join known_refund r on r.charge_id = a.charge_id where a.sale_id = s.id), 0))
+        (select s.amount_kopecks <= coalesce(sum(r.amount_kopecks), 0) or count(r.lines) > 0 and s.meal <> 'buffet' and s.portions is not null
+                and array(select jsonb_array_elements(s.portions) ->> 'meal') <@ \(refundedMeals)
+            from attempt a join known_refund r on r.charge_id = a.charge_id where a.sale_id = s.id)
         """
 
     /// The meals among the lines of a sale. A meal has dishes; a product that is called like one has none.

@@ -9,9 +9,9 @@ extension VerifyBooks {
                 full join (
                     select t.id, -sum(e.amount) as sum
                     from account a join entry e on e.account_id = a.id join transfer t on t.id = e.transfer_id
-                    where a.kind = 'municipality' and t.kind in ('charge', 'reversal', 'refund') group by t.id
+                    where a.kind = 'municipality' and t.kind in ('charge', 'reversal', 'refund', 'correction') group by t.id
                 ) e on e.id = p.movement_id
-                where p.sum is distinct from e.sum
+                where coalesce(p.sum, 0) <> coalesce(e.sum, 0)
                 order by coalesce(p.movement_id, e.id) limit 1
                 """),
         Claim(

@@ -161,11 +161,12 @@ struct VerifyBooks {
             text: "what counts against the limit is what was bought that day and not given back",
             firstBreach: """
                 select format('account %s says %s on %s, its charges say %s', m.number, m.spent, m.spent_on,
-                    coalesce(sum(greatest(c.amount - c.budget - c.refunded, 0)), 0))
+                    coalesce(sum(c.amount - c.refunded - p.budget), 0))
                 from meals_account m
                 left join charge c on c.account_id = m.id and c.state = 'posted' and c.purchase = 'personal'
                     and c.business_on = m.spent_on
-                group by m.id having m.spent <> coalesce(sum(greatest(c.amount - c.budget - c.refunded, 0)), 0)
+                cross join lateral (select coalesce(sum(amount), 0) as budget from budget_part where charge_id = c.id) p
+                group by m.id having m.spent <> coalesce(sum(c.amount - c.refunded - p.budget), 0)
                 order by m.id limit 1
                 """),
         Claim(
@@ -213,6 +214,7 @@ struct VerifyBooks {
                 cross join lateral (
                     select c.id union all select t.id from transfer t where t.refunds = c.id
                     union all select t.id from transfer t where t.reverses = c.id
+                    union all select k.id from correction k where k.about_id = c.id
                 ) part
                 cross join lateral (select l.account_id, l.amount from leg l where l.movement_id = part.id offset 0) e
                 where c.state = 'reversed'

@@ -3,15 +3,8 @@ import Foundation
 import Messaging
 import Postgres
 
-/// Canteen's categories of free meals and who has them, for the pages. A charge names its rates itself.
+/// Canteen's categories of free meals and who has them, for the pages and for recounts. A charge names its rates itself.
 enum KnownCategories {
-    static let hearing = Hearing(
-        queue: "ledger.categories",
-        [
-            .each(MealCategoryChanged.self) { heard, tx, _ in try remember(heard, in: tx) },
-            .each(MealEntitlementChanged.self) { heard, tx, _ in try remember(heard, in: tx) }.kept(in: "meal_entitlement"),
-        ])
-
     static func remember(_ heard: Received<MealCategoryChanged>, in transaction: borrowing Transaction) throws {
         let one = heard.event
         try transaction.execute(

@@ -78,26 +78,4 @@ extension Transaction {
             """, as: UUID.self, Day?.self, JSON<[BudgetShare]>?.self)
         return Dictionary(found.map { ($0, Booking(month: $1, budget: $2?.value.map(\.part))) }, uniquingKeysWith: { $1 })
     }
-
-    /// Notes what a refund gives back to the budget, the last meal of its charge first.
-    ///
-    /// - Returns: the parts, which come to `amount`.
-    func unclaim(_ amount: Money, of charge: UUID, by refund: UUID, in month: Day?) throws -> [BudgetPart] {
-        try records(
-            """
-            insert into budget_part (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month)
-            select \(refund), \(charge), school_id, account_id, category_id, day, meal, grade, -least(paid, \(amount) - before), \(month)
-            from (
-                select school_id, account_id, category_id, day, meal, grade, sum(amount)::bigint as paid,
-                    (sum(sum(amount)) over (order by meal desc) - sum(amount))::bigint as before
-                from budget_part where charge_id = \(charge)
-                group by school_id, account_id, category_id, day, meal, grade having sum(amount) > 0
-            ) part
-            where before < \(amount)
-            returning category_id, meal, -amount as returned
-            """
-        ) { row in
-            try BudgetPart(categoryID: row["category_id"], meal: row["meal"], amount: row["returned"])
-        }
-    }
 }

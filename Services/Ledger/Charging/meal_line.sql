@@ -1,6 +1,7 @@
--- revision 2
+-- revision 3
 -- What suppliers of meals were booked: a line for each charge, and one below zero for each reversal and refund, with its accounting month
 -- and who paid it. Ask for one supplier, and for `made_at` from the month's beginning: no line is made before its month.
+-- A correction is a line of no amount, in which one payer's part passes to another.
 create or replace view meal_line as
 select k.payee_id as supplier_id, k.id as movement_id, k.id as charge_id, 'charge' as kind, k.account_id, k.person_id, k.purchase, k.what,
     k.portions, k.decided_at as made_at, coalesce(k.meal_on, k.business_on) as day,
@@ -19,4 +20,12 @@ cross join lateral (
         coalesce(-sum(l.amount) filter (where l.position is null and l.account_id <> m.supplier_id), 0)::bigint as budget,
         coalesce(-sum(l.amount) filter (where l.account_id = k.account_id), 0)::bigint as own
     from entry l where l.transfer_id = t.id
-) paid;
+) paid
+union all
+select s.id, c.id, k.id, 'correction', k.account_id, k.person_id, k.purchase, k.what, k.portions, c.made_at, c.day, c.month,
+    0, moved.budget, c.amount - moved.budget, -c.amount
+from account s
+join correction c on c.school_id = s.school_id and c.subject = 'meal'
+cross join lateral (select * from charge where id = c.about_id offset 0) k
+cross join lateral (select coalesce(sum(p.amount), 0)::bigint as budget from budget_part p where p.movement_id = c.id) moved
+where s.kind = 'supplier';

@@ -1,7 +1,7 @@
--- revision 4
+-- revision 5
 -- Ends attempts that their sender gave up: a posted one is reversed, one that was never seen can never be posted any
 -- more (its row stays as a tombstone), any other has ended already and is answered so. What a reversal moves is what
--- the charge and its refunds left in each account, so nothing comes back twice and all of it where it came from.
+-- the charge, its refunds and its corrections left in each account, so nothing comes back twice and all of it where it came from.
 create or replace function withdraw_charges(
     ids uuid[], sales uuid[], attempts integer[], persons uuid[], reasons text[], reversals uuid[], at timestamptz
 ) returns table (
@@ -20,7 +20,8 @@ begin
             as c(id, sale_id, attempt, person_id, why, reversal_id, place)
     ), seen as materialized (
         select c.*, k.id as known, k.state as ended, k.reason as ended_why,
-            k.amount - k.refunded as amount, greatest(k.amount - k.budget - k.refunded, 0) as counted,
+            k.amount - k.refunded as amount,
+            k.amount - k.refunded - (select coalesce(sum(p.amount), 0) from budget_part p where p.charge_id = k.id) as counted,
             coalesce(k.month, k.business_on) as month, k.purchase, k.what, k.device_id,
             k.business_on, k.available, k.limit_left, k.decided_at, m.id as account_id, m.school_id, m.number,
             m.version, m.balance, m.position, m.daily_limit, m.is_open, m.spent, m.spent_on, today.day as today,
@@ -40,7 +41,10 @@ begin
         from seen s
         cross join lateral (
             select e.account_id, -sum(e.amount)::bigint as amount
-            from (select s.id as movement_id union all select t.id from transfer t where t.refunds = s.id) part
+            from (
+                select s.id as movement_id union all select t.id from transfer t where t.refunds = s.id
+                union all select c.id from correction c where c.about_id = s.id
+            ) part
             cross join lateral (select l.account_id, l.amount from leg l where l.movement_id = part.movement_id offset 0) e
             group by e.account_id having sum(e.amount) <> 0
         ) left_over

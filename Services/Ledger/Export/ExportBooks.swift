@@ -133,6 +133,7 @@ struct ExportBooks {
         "return": "отмена пополнения", "familyTransfer": "перевод в семье", "payout": "выплата", "accrual": "начисление дотации",
         "expiry": "возврат дотации", "personal": "покупка", "collective": "питание с классом", "service": "платная услуга",
         "cashDesk": "касса", "bankCard": "банковская карта", "terminal": "терминал", "bankRegister": "реестр банка",
+        "correction": "исправление",
         "schoolDay": "каждый учебный день", "month": "каждый месяц", "once": "один раз",
     ]
 

@@ -30,6 +30,12 @@ struct MealMonthPage: Page {
         let earlier: String?
     }
 
+    struct RecountStep: Encodable, Sendable, Equatable {
+        let address: String
+        /// How many accounts have a difference, in words; nil for none.
+        let differing: String?
+    }
+
     static let template = "month/show"
     let title: String
     let section = "month"
@@ -50,6 +56,8 @@ struct MealMonthPage: Page {
     let canteenSteps: String
     /// A sentence on the undecided requests to refund this month's sales.
     let waitingRefunds: String?
+    /// The step of recounting; nil for a viewer who may not.
+    let recount: RecountStep?
     let signers: MealSigners
     let isSigned: Bool
     let signerFields: [Field]
@@ -73,6 +81,8 @@ extension MealMonthPage {
         let mayClose: Bool
         let firstOpen: Month?
         let waitingRefunds: Int
+        /// How many accounts a recount would correct.
+        let differing: Int
 
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
             let books = try MonthBooks.of(school, in: transaction)
@@ -83,6 +93,7 @@ extension MealMonthPage {
             name = try Directory.school(school, in: transaction)?.name ?? ""
             mayClose =
                 try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: transaction) == .allowed
+            differing = try mayClose ? Recount(of: school, month: month, today: visit.today, in: transaction).accounts.count : 0
             firstOpen = try transaction.first(
                 "select month from told_month where school_id = \(school) and not is_closed order by month limit 1", as: Day.self
             ).map(Month.init(of:))
@@ -124,6 +135,8 @@ extension MealMonthPage {
             read.closed != nil || read.waitingRefunds == 0
             ? nil
             : visit.trn(read.waitingRefunds, "%d request for a refund waits for a decision", "%d requests for a refund wait for a decision")
+        let differing = read.differing == 0 ? nil : visit.trn(read.differing, "%d account", "%d accounts")
+        recount = read.mayClose ? RecountStep(address: RecountPage.address(id, shown), differing: differing) : nil
         (signers, isSigned) = (read.signers, read.signers.isComplete)
         let inputs = MealMonthForms.signing
         let isEditable = read.mayClose && read.closed == nil

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -10,23 +11,28 @@ struct AskRefund {
     let id: UUID
     let chargeID: UUID
     let child: UUID
-    let amount: Money
+    /// Nil gives back all that is left of the lines.
+    let amount: Money?
     let reason: String
     let by: UUID
+    /// The indexes of the charge's lines that it names.
+    var lines: Set<Int> = []
 
     static let longestReason = 300
 
     /// - Throws: `RefundRefused`.
     func run(in transaction: borrowing Transaction, at now: Date) throws {
         guard !reason.isEmpty, reason.count <= Self.longestReason else { throw RefundRefused.noReason }
-        guard amount > .zero else { throw RefundRefused.notAnAmount }
+        guard amount.map({ $0 > .zero }) ?? !lines.isEmpty else { throw RefundRefused.notAnAmount }
         let accountID = Account.id(of: child)
         _ = try transaction.lock(accounts: [accountID])
         if let (charge, sum, who, words) = try transaction.first(
             "select charge_id, amount, asked_by, reason from refund_request where id = \(id)",
             as: UUID.self, Money.self, UUID.self, String.self)
         {
-            guard charge == chargeID, sum == amount, who == by, words == reason else {
+            let named = try transaction.first("select lines from refund_request where id = \(id)", as: JSON<[RefundedLine]>?.self)
+            let isOfLines = Set(named??.value.map(\.line) ?? []) == lines
+            guard charge == chargeID, sum == amount ?? sum, isOfLines, who == by, words == reason else {
                 throw RefundRefused.repeatedWithOtherContents
             }
             return
@@ -43,13 +49,16 @@ struct AskRefund {
                 where k.id = \(chargeID) and k.account_id = \(accountID) and k.state = 'posted'
                 """, as: Money.self, UUID.self)
         else { throw RefundRefused.noCharge }
+        let standing = try StandingCharge.all(lines.isEmpty ? [] : [chargeID], in: transaction).first
+        let named = try standing?.refunded(amount, of: lines)
+        let amount = named?.map(\.amount).total ?? amount ?? .zero
         guard amount <= left else { throw RefundRefused.tooMuch(left) }
         guard try !transaction.isPosted(id) else { throw RefundRefused.repeatedWithOtherContents }
         guard
             try transaction.execute(
                 """
-                insert into refund_request (id, charge_id, account_id, school_id, amount, reason, asked_by, asked_at)
-                values (\(id), \(chargeID), \(accountID), \(school), \(amount), \(reason), \(by), \(now))
+                insert into refund_request (id, charge_id, account_id, school_id, amount, reason, asked_by, asked_at, lines)
+                values (\(id), \(chargeID), \(accountID), \(school), \(amount), \(reason), \(by), \(now), \(named.map { JSON($0) }))
                 on conflict (charge_id) where state = 'asked' do nothing
                 """) == 1
         else { throw RefundRefused.waitsAlready }

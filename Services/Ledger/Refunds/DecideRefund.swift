@@ -23,7 +23,7 @@ struct DecideRefund {
         guard
             let request = try transaction.record(
                 """
-                select state, charge_id, amount, reason, asked_by from refund_request
+                select state, charge_id, amount, reason, asked_by, lines from refund_request
                 where id = \(id) and account_id = \(accountID)
                 """, as: AskedRefund.self)
         else { throw RefundRefused.noRequest }
@@ -59,30 +59,24 @@ struct DecideRefund {
         // Something else was posted by the request's id since it was asked for.
         guard try !transaction.isPosted(id) else { throw RefundRefused.idTaken }
         guard let before = try transaction.account(of: child, at: now) else { throw RefundRefused.noCharge }
-        let paid = try transaction.leftInCharge(chargeID)
-        guard let shares = RefundShares(amount, among: paid.payers.map(\.part)), let supplier = paid.supplier else {
-            throw RefundRefused.tooMuch(left)
-        }
-        let places = Dictionary(paid.payers.map { ($0.part.accountID, $0.place) }, uniquingKeysWith: { $1 })
-        let month =
-            try bought == .service
-            ? nil : transaction.first("select open_month(school_id, \(charge.month)) from account where id = \(supplier)", as: Day.self)
-        let toBudget = shares.shares.filter { places[$0.accountID] == .organisation }.map(\.left).total
+        guard let standing = try StandingCharge.all([chargeID], in: transaction).first,
+            let (payee, school) = try transaction.payee(of: chargeID)
+        else { throw RefundRefused.noCharge }
+        let budget = standing.backToBudget(of: amount, lines: request.lines ?? [])
+        let payers = try StandingCharge.payers(of: [chargeID], in: transaction)[chargeID] ?? []
+        guard let shares = RefundShares(amount - budget.amount, among: payers.map { .init(accountID: $0.accountID, left: $0.paid) })
+        else { throw RefundRefused.tooMuch(left) }
+        let legs: [Posting.Leg] = shares.shares.map { $0.accountID == accountID ? .meals(accountID, $0.left) : .subsidy($0.accountID, $0.left) }
+        let toSubsidies = legs.filter { $0.place == .subsidy }.map(\.amount).total
+        let month = try bought == .service ? nil : transaction.first("select open_month(\(school), \(charge.month))", as: Day.self)
         try transaction.post(
             Posting(
                 id: id, kind: .refund, accountID: accountID, amount: amount, day: before.today, what: what, by: by, askedBy: asker,
                 refund: .init(chargeID: chargeID, saleID: sale, purchase: bought, device: charge.device, month: month),
-                legs: shares.shares.map { .init(accountID: $0.accountID, place: places[$0.accountID] ?? .meals, amount: $0.left) }
-                    + [.organisation(supplier, -amount)]),
+                legs: legs + [.organisation(OrganisationAccount.municipality.id(of: school), budget.amount), .organisation(payee, -amount)]),
             at: now)
-        let budget = try toBudget > .zero ? transaction.unclaim(toBudget, of: chargeID, by: id, in: month) : nil
+        try standing.note(budget.map(\.negated), refunded: amount, by: id, school: school, month: month, in: transaction)
         try transaction.execute("update charge set refunded = refunded + \(amount) where id = \(chargeID)")
-        try transaction.execute(
-            """
-            update meals_account m set spent = m.spent - \(amount - toBudget)
-            from charge k
-            where m.id = \(accountID) and k.id = \(chargeID) and k.purchase = 'personal' and k.business_on = m.spent_on
-            """)
         try transaction.execute(
             "update refund_request set state = 'confirmed', decided_by = \(by), decided_at = \(now) where id = \(id)")
         guard let after = try transaction.account(of: child, at: now) else { throw RefundRefused.noCharge }
@@ -97,34 +91,20 @@ struct DecideRefund {
         try outbox.publish(
             RefundPosted(
                 refundID: id, chargeID: chargeID, saleID: sale, personID: child, amount: amount, kind: kind, what: what,
-                reason: reason, askedBy: asker, confirmedBy: by, postedAt: now, account: after.state, month: month, budget: budget),
+                reason: reason, askedBy: asker, confirmedBy: by, postedAt: now, account: after.state, month: month,
+                budget: budget.isEmpty ? nil : budget, lines: request.lines, subsidised: toSubsidies == .zero ? nil : toSubsidies),
             in: transaction)
     }
 }
 
 extension Transaction {
-    /// What each account still has in a charge, after its refunds: the payers in the order in which they get money
-    /// back, and the supplier that gives it.
-    fileprivate func leftInCharge(_ chargeID: UUID) throws -> (
-        payers: [(part: RefundShares.Part, place: Posting.Leg.Place)], supplier: UUID?
-    ) {
-        let rows = try records(
+    /// The account of the supplier or provider that a charge paid, and its school.
+    fileprivate func payee(of charge: UUID) throws -> (UUID, UUID)? {
+        try first(
             """
-            select e.account_id, a.kind, -sum(e.amount)::bigint as paid
-            from (select \(chargeID)::uuid as id union all select t.id from transfer t where t.refunds = \(chargeID)) part
-            cross join lateral (select l.account_id, l.amount from leg l where l.movement_id = part.id offset 0) e
-            join account a on a.id = e.account_id
-            left join subsidy s on s.id = e.account_id
-            group by e.account_id, a.kind, s.valid_until
-            order by a.kind = 'meals' desc, a.kind = 'municipality', s.valid_until desc, e.account_id desc
-            """
-        ) { row in
-            let kind: String = try row["kind"]
-            let place = kind == OrganisationAccount.municipality.rawValue ? .organisation : Posting.Leg.Place(rawValue: kind)
-            return try (part: RefundShares.Part(accountID: row["account_id"], left: row["paid"]), place: place)
-        }
-        let payers = rows.compactMap { part, place in place.map { (part: part, place: $0) } }
-        return (payers, rows.first { $0.place == nil }?.part.accountID)
+            select a.id, a.school_id from (select account_id from leg where movement_id = \(charge) and amount > 0 offset 0) l
+            cross join lateral (select id, school_id from account where id = l.account_id offset 0) a
+            """, as: UUID.self, UUID.self)
     }
 }
 
@@ -135,6 +115,7 @@ private struct AskedRefund: Record {
     let amount: Money
     let reason: String
     let askedBy: UUID
+    let lines: [RefundedLine]?
 
     init(row: DatabaseRow) throws {
         state = try row["state"]
@@ -142,6 +123,7 @@ private struct AskedRefund: Record {
         amount = try row["amount"]
         reason = try row["reason"]
         askedBy = try row["asked_by"]
+        lines = try row["lines", as: JSON<[RefundedLine]>?.self]?.value
     }
 }
 

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 
 /// How a refund is shared among the accounts that paid the charge (AC-12, AC-08): in the reverse of the order in which they
-/// were spent, so own money comes back before a subsidy's, and the budget's last. A rule without I/O.
+/// were spent, so own money comes back before a subsidy's. The budget's part is taken off before. A rule without I/O.
 struct RefundShares: Equatable {
     /// What an account still has in the charge.
     struct Part: Equatable {
@@ -42,6 +42,12 @@ enum RefundRefused: Error, Equatable {
     case notAnAmount
     /// What can still be given back.
     case tooMuch(Money)
+    /// The charge has no such line, or it was given back already.
+    case noLine
+    /// The sum is more than is left of the lines that are named, which is this.
+    case moreThanLines(Money)
+    /// The sum is a part of several lines, and does not say of which.
+    case partOfSeveral
     case noReason
     /// A request about this charge waits already.
     case waitsAlready

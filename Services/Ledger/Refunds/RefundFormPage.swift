@@ -20,6 +20,15 @@ struct RefundFormPage: Page {
         let isWaiting: Bool
     }
 
+    /// A line of the charge that can be given back by itself.
+    struct Line: Encodable, Sendable, Equatable {
+        let index: Int
+        let title: String
+        let left: Money
+        let leftText: String
+        let isTicked: Bool
+    }
+
     static let template = "refund/ask"
     let title: String
     let section = "money"
@@ -35,6 +44,8 @@ struct RefundFormPage: Page {
     let leftText: String
     let id: UUID
     let action: String
+    /// Empty for a charge of one line.
+    let lines: [Line]
     let sum: Field
     let reason: Field
     let wrong: String?
@@ -56,7 +67,6 @@ struct ChargeOfAccount: Equatable {
     let isPosted: Bool
     let purchase: Purchase?
     let till: UUID?
-    var budget = Money.zero
 
     /// A class's meal that a tutor confirmed, perhaps hours after it was eaten.
     var isConfirmedMeal: Bool { purchase == .collective && till == nil }
@@ -67,7 +77,7 @@ extension ChargeOfAccount: Record {
         try self.init(
             id: row["id"], saleID: row["sale_id"], what: row["what"], at: row["charged_at"], amount: row["amount"],
             refunded: row["refunded"], isPosted: row["is_posted"], purchase: row["purchase", as: String?.self].flatMap(Purchase.init),
-            till: row["device_id"], budget: row["budget"])
+            till: row["device_id"])
     }
 }
 
@@ -92,6 +102,9 @@ struct RefundRequest: Equatable {
     let pupilCode: String
     /// What of the amount has gone back to the budget, or will.
     var toBudget = Money.zero
+    var lines: [RefundedLine] = []
+    /// The portions of its charge, where it names lines.
+    var portions: [SoldPortions] = []
 }
 
 extension RefundRequest: Record {
@@ -101,7 +114,8 @@ extension RefundRequest: Record {
             reason: row["reason"], askedBy: row["asked_by"], askedAt: row["asked_at"], state: RefundState(rawValue: row["state"]) ?? .asked,
             decidedBy: row["decided_by"], decidedAt: row["decided_at"], answer: row["answer"], what: row["what"],
             chargedAt: row["charged_at"], chargeAmount: row["charge_amount"], accountNumber: row["number"], pupilCode: row["pupil_code"],
-            toBudget: row["to_budget"])
+            toBudget: row["to_budget"], lines: row["lines", as: JSON<[RefundedLine]>?.self]?.value ?? [],
+            portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [])
     }
 }
 
@@ -118,7 +132,7 @@ extension Transaction {
         try record(
             """
             select id, sale_id, what, coalesce(sold_at, decided_at) as charged_at, amount, refunded, state = 'posted' as is_posted,
-                purchase, device_id, budget
+                purchase, device_id
             from charge where id = \(id) and account_id = \(Account.id(of: child)) and state in ('posted', 'reversed')
             """, as: ChargeOfAccount.self)
     }
@@ -131,20 +145,25 @@ extension Transaction {
             case .schools(let schools, let since):
                 "r.school_id = any(\(schools)) and (r.state = 'asked' or r.decided_at >= \(since))"
             }
-        return try records(
+        let requests = try records(
             """
             select r.id, r.charge_id, m.person_id, r.school_id, r.amount, r.reason, r.asked_by, r.asked_at, r.state,
                 r.decided_by, r.decided_at, r.answer, k.what, coalesce(k.sold_at, k.decided_at) as charged_at, k.amount as charge_amount,
-                m.number, m.pupil_code,
-                case when k.budget = 0 or r.state = 'refused' then 0
-                    when r.state = 'asked' then greatest(r.amount - greatest(k.amount - k.budget - k.refunded, 0), 0)
-                    else (select coalesce(-sum(p.amount), 0)::bigint from budget_part p where p.movement_id = r.id) end as to_budget
+                m.number, m.pupil_code, r.lines, case when r.lines is not null then k.portions end as portions,
+                (select coalesce(-sum(p.amount), 0)::bigint from budget_part p where p.movement_id = r.id) as to_budget
             from refund_request r
             join charge k on k.id = r.charge_id
             join meals_account m on m.id = r.account_id
             where \(condition)
             order by r.asked_at desc, r.id limit 500
             """, as: RefundRequest.self)
+        let waiting = try StandingCharge.all(requests.filter { $0.state == .asked }.map(\.chargeID), in: self)
+        return requests.map { request in
+            guard request.state == .asked, let charge = waiting.first(where: { $0.id == request.chargeID }) else { return request }
+            var foreseen = request
+            foreseen.toBudget = charge.backToBudget(of: request.amount, lines: request.lines).amount
+            return foreseen
+        }
     }
 }
 
@@ -153,9 +172,10 @@ extension RefundFormPage {
         let child = try visit.uuid("child")
         let chargeID = try visit.uuid("charge")
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (charge, account, requests, powers) = try await database.read { tx in
+        let (charge, standing, account, requests, powers) = try await database.read { tx in
             (
-                try tx.chargeOfAccount(chargeID, of: child), try tx.account(of: child, at: visit.now),
+                try tx.chargeOfAccount(chargeID, of: child), try StandingCharge.all([chargeID], in: tx).first,
+                try tx.account(of: child, at: visit.now),
                 try tx.refundRequests(.charges([chargeID], of: Account.id(of: child))),
                 try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             )
@@ -165,18 +185,33 @@ extension RefundFormPage {
         let seesMoney = powers.may(.seeMoney, child)
         // Whoever is here without seeing the money is the cashier, who has sold it.
         let what = visit.words(charge.what, of: charge.purchase, seesPurchases: !seesMoney || powers.may(.seePurchases, child))
+        let budget = standing?.parts.amount ?? .zero
+        let ticked = form.reader?[RefundInputs.lines] ?? []
+        // After a refund that named no lines, nobody knows what is left of each.
+        let named = standing.map(\.lines).flatMap { $0.count > 1 && $0.map(\.left).total == left ? $0 : nil } ?? []
+        let lines = named.map {
+            let name = visit.name(ofLine: $0.portions)
+            return Line(
+                index: $0.index, title: name.prefix(1).uppercased() + name.dropFirst(), left: $0.left,
+                leftText: visit.money($0.left), isTicked: ticked.contains($0.index))
+        }
         self.init(
             title: visit.tr("Refund of a mistaken charge"), chargeID: charge.id, account: visit.childName(account), what: what,
             when: charge.isConfirmedMeal ? visit.date(account.zone.day(of: charge.at)) : visit.format.moment(charge.at, now: visit.now),
             amount: charge.amount, amountText: visit.money(charge.amount),
-            budgetText: charge.budget > .zero
-                ? visit.tr("The budget paid %@ of it. That part goes back to the budget, after the family's.", visit.money(charge.budget)) : nil,
+            budgetText: budget == .zero
+                ? nil
+                : lines.isEmpty
+                    ? visit.tr("The budget paid %@ of it. That part goes back to the budget, after the family's.", visit.money(budget))
+                    : visit.tr("The budget paid %@ of it. What it paid for a ticked meal goes back to it.", visit.money(budget)),
             left: left, leftText: visit.money(left),
             id: form.token,
-            action: visit.path,
-            sum: form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left))),
+            action: visit.path, lines: lines,
+            sum: lines.isEmpty
+                ? form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left)))
+                : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave it empty to give back all that is ticked.")),
             reason: form.field(RefundInputs.reason),
-            wrong: wrong["id"], isOpen: left > .zero && !requests.contains { $0.state == .asked },
+            wrong: wrong["id"] ?? wrong[RefundInputs.lines], isOpen: left > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney
                 ? Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(charge.id.text)") : "/ledger/refunds")
@@ -184,8 +219,19 @@ extension RefundFormPage {
 }
 
 extension Visit {
-    /// Its amount, and who gets which part where the budget has one.
+    /// A meal with the number of its portions; for nil, the buffet's goods.
+    func name(ofLine portions: SoldPortions?) -> String {
+        guard let portions else { return tr("goods of the buffet") }
+        return ChildCategory.name(ofMeal: portions.meal, self) + (portions.quantity > 1 ? " × \(portions.quantity)" : "")
+    }
+
+    /// Its amount with the lines that it names, and who gets which part where the budget has one.
     func sum(of request: RefundRequest) -> String {
+        let names = request.lines.map { name(ofLine: request.portions.dropFirst($0.line).first) }.joined(separator: ", ")
+        return names.isEmpty ? shares(of: request) : tr("%@ for: %@", shares(of: request), names)
+    }
+
+    private func shares(of request: RefundRequest) -> String {
         guard request.toBudget > .zero else { return money(request.amount) }
         return tr("%@ (%@ to the family, %@ to the budget)", money(request.amount), money(request.amount - request.toBudget), money(request.toBudget))
     }
@@ -213,11 +259,11 @@ struct RefundForm {
         let child = try visit.uuid("child")
         let charge = try visit.uuid("charge")
         let form = try await visit.formReader()
-        let (amount, reason) = try form.read(RefundInputs.amount, RefundInputs.reason)
+        let (amount, lines, reason) = try form.read(RefundInputs.amount.optional, RefundInputs.lines, RefundInputs.reason)
         let ask = AskRefund(
             id: try await FormKey.refund.of(form.form, child: child, visit, database), chargeID: charge, child: child,
             amount: amount,
-            reason: reason, by: visit.viewer.personID)
+            reason: reason, by: visit.viewer.personID, lines: Set(lines))
         do {
             try await database.once { try ask.run(in: $0, at: visit.now) }
         } catch let refusal as RefundRefused {
@@ -270,6 +316,9 @@ struct RefundForm {
         case .noCharge, .noRequest: throw Problem.notFound
         case .notAnAmount: FieldErrors(["amount": visit.tr("Write a sum above zero.")])
         case .tooMuch(let left): FieldErrors(["amount": visit.tr("Only %@ of this charge can still be given back.", visit.money(left))])
+        case .noLine: FieldErrors(["id": visit.tr("The purchase has no such line, or it was given back already.")])
+        case .moreThanLines(let sum): FieldErrors(["amount": visit.tr("What is ticked comes to %@.", visit.money(sum))])
+        case .partOfSeveral: FieldErrors(["amount": visit.tr("To give back a part, tick only one line.")])
         case .noReason: FieldErrors(["reason": visit.tr("Say in a sentence what went wrong.")])
         case .waitsAlready: FieldErrors(["id": visit.tr("A request about this charge waits for a decision already.")])
         case .repeatedWithOtherContents:

@@ -5,6 +5,8 @@ import Web
 enum RefundInputs {
     static let amount = Input.sum("amount", .tr("How much to give back"), upTo: .mostWritten)
         .explained(.tr("Write a sum above zero."))
+    /// The indexes of the charge's lines; with them the sum may be left out.
+    static let lines = Input.whole("line", in: 0...1_000).explained(.tr("Choose one.")).many
     static let reason = Input.text(
         "reason", .tr("What went wrong"), maximumLength: AskRefund.longestReason,
         hint: .tr("The school reads it and confirms the refund or says why not.")

@@ -12,7 +12,7 @@ extension Transaction {
             """
             select part.side, null::text as name, sums.kind, sums.purchase, part.count, part.amount
             from (
-                select l.kind, l.purchase, count(*) as count, sum(l.amount)::bigint as amount,
+                select l.kind, l.purchase, count(*) filter (where l.amount <> 0) as count, sum(l.amount)::bigint as amount,
                     count(*) filter (where l.budget <> 0) as budget_count, sum(l.budget)::bigint as budget
                 from \(Self.monthOfMeals(month, of: school))
                 group by l.kind, l.purchase
@@ -29,9 +29,10 @@ extension Transaction {
 }
 
 extension Settlement.Line {
-    /// Whether the line is a meal or its reversal or refund: the supplier's whole price, or the budget's part of it.
+    /// Whether the line is a meal or its reversal, refund or correction: the supplier's whole price, or the budget's part of it.
     fileprivate var isMeal: Bool {
-        side == OrganisationAccount.supplier.rawValue || (side == OrganisationAccount.municipality.rawValue && purchase != nil)
+        side == OrganisationAccount.supplier.rawValue
+            || (side == OrganisationAccount.municipality.rawValue && (purchase != nil || kind == Posting.Kind.correction.rawValue))
     }
 }
 

@@ -175,6 +175,8 @@ extension Visit {
         case ("charge", "municipality"):
             line.purchase == "collective" ? tr("Budget: meals by the class's request") : tr("Budget: meals bought at the till")
         case ("reversal", "municipality"): tr("Back to the budget: sales that were not completed")
+        case ("correction", "municipality"):
+            line.purchase == "collective" ? tr("Budget: recount of meals by the class's request") : tr("Budget: recount of meals at the till")
         case ("refund", "municipality"): tr("Back to the budget: refunds")
         case ("return", "acquiring"): tr("Returned to bank cards")
         case ("return", "cashDesk"): tr("Top-ups reversed at the desk")

@@ -96,6 +96,7 @@ extension Visit {
         case "accrual": tr("Accrued")
         case "expiry": tr("Back to the municipality")
         case "reversal": tr("Given back: %@", movement.what)
+        case "correction": tr("Recount of meals")
         case "refund": tr("Refund: %@", movement.what)
         default: movement.what
         }

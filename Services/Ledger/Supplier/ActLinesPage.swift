@@ -109,7 +109,9 @@ extension ActLinesPage {
         let all = try await database.read { try $0.mealMovements(of: figure.school, in: figure.month, on: day) }
             .map { (movement: $0, parts: figure.parts(of: $0.line)) }.filter { !$0.parts.isEmpty }
         let rows = all.dropFirst(page.offset).prefix(page.count).map { movement, parts in
-            let back = movement.kind == "charge" ? nil : movement.kind == "refund" ? visit.tr("Refund") : visit.tr("Sale taken back")
+            let back = [
+                "refund": visit.tr("Refund"), "reversal": visit.tr("Sale taken back"), "correction": visit.tr("Recount of meals"),
+            ][movement.kind]
             let words = [back, movement.what, visit.format.moment(movement.madeAt, now: visit.now)].compactMap(\.self)
             return Row(movement.accountNumber.spacedNumber, words.joined(separator: " · "), parts, of: figure, address: nil, visit)
         }

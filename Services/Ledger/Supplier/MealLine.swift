@@ -51,7 +51,9 @@ struct Shares: Sendable, Equatable {
     }
 }
 
-/// A charge, reversal or refund in the supplier's account, or several that are alike. What goes back is below zero.
+/// A charge, reversal, refund or correction in the supplier's account, or several that are alike.
+///
+/// What goes back is below zero. A correction has no amount.
 struct MealLine: Sendable {
     /// What one category paid for a meal, or got back.
     struct Claim: Codable, Sendable {
@@ -65,9 +67,9 @@ struct MealLine: Sendable {
     let day: Day
     /// What a class's meal is called where its charge names no portions.
     let classMeal: String?
-    /// The portions that the line's charge sold.
+    /// The portions that the line's charge sold, or that its refund names.
     let portions: [SoldPortions]
-    /// Whether the line gives back only a part of its charge.
+    /// Whether the line gives back a part of its charge that is no whole lines.
     let isPartial: Bool
     let shares: Shares
     /// The budget's part of each meal, where the charge has several meals.
@@ -78,6 +80,7 @@ struct MealLine: Sendable {
 
     /// Splits the line among the rows of an act. A charge that is given back whole takes its portions off their rows.
     func parts(in month: Month) -> [SupplierAct.Row] {
+        guard shares.amount != .zero else { return corrections(in: month) }
         let sign = shares.amount < .zero ? -1 : 1
         let whole = shares * sign
         let inPortions = portions.map { $0.price * $0.quantity }.total
@@ -117,6 +120,18 @@ struct MealLine: Sendable {
         }
     }
 
+    /// Moves each claim between the payers of its meal's row, whose portions and sum stay.
+    private func corrections(in month: Month) -> [SupplierAct.Row] {
+        claims.enumerated().map { place, claim in
+            let dearest: SoldPortions? = portions.filter { $0.meal == claim.meal }.max { $0.price < $1.price }
+            let subject: SupplierAct.Subject = dearest.map { .meal($0.meal, ration: $0.ration, price: $0.price) } ?? .buffet
+            var moved: Shares = Shares(budget: claim.amount, subsidies: place == 0 ? shares.subsidies : .zero)
+            moved.attribute(claim.amount, to: claim.source)
+            let key: SupplierAct.Key = .init(corrected: day < month.first ? Month(of: day).first : nil, subject: subject)
+            return SupplierAct.Row(key: key, count: 0, shares: moved * count)
+        }
+    }
+
     /// Divides the pieces' budget among its sources. A claim goes to the pieces of its own meal first.
     private func attributeClaims(to pieces: inout [Shares], of subjects: [SupplierAct.Subject], sign: Int) {
         for claim in claims where claim.source == .federal || claim.source == .regional {
@@ -145,11 +160,30 @@ struct MealLine: Sendable {
 
 extension MealLine: Record {
     init(row: DatabaseRow) throws {
+        let sold: [SoldPortions] = try row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? []
+        let named: [SoldPortions]? = try row["refunded_lines", as: JSON<[RefundedLine]>?.self]
+            .flatMap { try Self.wholePortions(in: $0.value, of: sold, charged: row["charged"]) }
         try self.init(
-            day: row["day"], classMeal: row["class_meal"], portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [],
-            isPartial: row["is_partial"], shares: Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidised"]),
+            day: row["day"], classMeal: row["class_meal"], portions: named ?? sold,
+            isPartial: row["is_partial", as: Bool.self] && named == nil,
+            shares: Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidised"]),
             budgetOfMeals: row["budget_of_meals", as: JSON<[String: Money]>?.self]?.value ?? [:], count: row["count"],
             claims: row["claims", as: JSON<[Claim]>?.self]?.value ?? [])
+    }
+
+    /// Returns the portions that a refund names; nil if it gives back a part of a portion or of the buffet's goods.
+    private static func wholePortions(in lines: [RefundedLine], of sold: [SoldPortions], charged: Money) -> [SoldPortions]? {
+        var portions: [SoldPortions] = []
+        for line in lines {
+            guard let one = sold.dropFirst(line.line).first else {
+                if line.amount == charged - sold.map({ $0.price * $0.quantity }).total { continue }
+                return nil
+            }
+            guard one.price > .zero, line.amount.kopecks.isMultiple(of: one.price.kopecks) else { return nil }
+            let quantity: Int = Int(line.amount.kopecks / one.price.kopecks)
+            portions.append(SoldPortions(meal: one.meal, ration: one.ration, price: one.price, quantity: quantity))
+        }
+        return portions
     }
 }
 
@@ -169,9 +203,10 @@ extension Transaction {
         return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
-                count(*) as count
+                refunded_lines, charged, count(*) as count
             from (\(Self.mealLines(of: school, in: month))) l
-            group by day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims
+            group by day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
+                refunded_lines, charged
             """, as: MealLine.self
         ).map { $0.sourced(by: budgets, in: month) }
     }
@@ -182,7 +217,8 @@ extension Transaction {
         return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, 1 as count, kind, what, made_at,
-                claims, (select m.number from meals_account m where m.id = l.account_id) as number
+                claims, refunded_lines, charged,
+                (select m.number from meals_account m where m.id = l.account_id) as number
             from (\(Self.mealLines(of: school, in: month))) l where day = \(day)
             order by made_at, movement_id
             """
@@ -205,7 +241,9 @@ extension Transaction {
                     jsonb_build_object('meal', p.meal, 'category', p.category_id, 'amount', p.amount)
                     order by p.meal, p.category_id)
                 from budget_part p where p.movement_id = l.movement_id and p.school_id = \(school)
-            ) end as claims
+            ) end as claims,
+            case when l.kind = 'refund' then (select r.lines from refund_request r where r.id = l.movement_id) end as refunded_lines,
+            case when l.kind = 'refund' then (select k.amount from charge k where k.id = l.charge_id) else 0 end as charged
         from \(monthOfMeals(month, of: school))
         """
     }

@@ -16,6 +16,7 @@ struct AccountantsQueues {
         lines.append(try refunds(in: tx))
 
         // Corrections.
+        lines.append(try recounts(in: tx))
 
         // What is still to be paid.
         lines += try payments(in: tx)
@@ -48,6 +49,13 @@ struct AccountantsQueues {
     private func refunds(in tx: borrowing Transaction) throws -> WaitingLine {
         let count: Int = try WaitingRefunds.count(for: visit.viewer, at: school, in: tx)
         return WaitingLine(title: visit.tr("Requests for a refund"), count: count, address: "/ledger/refunds")
+    }
+
+    private func recounts(in tx: borrowing Transaction) throws -> WaitingLine {
+        let recount: Recount = try Recount(of: school, month: nil, today: visit.today, in: tx)
+        return WaitingLine(
+            title: visit.tr("Accounts whose meals are to be recounted"), count: recount.accounts.count,
+            address: RecountPage.address(school, Month(of: visit.today)))
     }
 
     private func cashOuts(in tx: borrowing Transaction) throws -> WaitingLine {

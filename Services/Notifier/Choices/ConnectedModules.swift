@@ -29,7 +29,7 @@ struct ConnectedModules: Sendable, Equatable {
         switch notice.facts {
         case .entered, .left: .entrance
         case .purchase, .refusal, .complaintAnswer, .mealsCancelled, .documentEnds, .mealChangedByPupil: .canteen
-        case .lowBalance, .topUp, .refund, .service, .movement: .wallet
+        case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
         case .termRisk, .unusualDay: nil

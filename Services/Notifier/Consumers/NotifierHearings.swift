@@ -68,6 +68,7 @@ enum NotifierHearings {
             told(ServiceCharged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(ServiceDeclined.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(ServiceRefunded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            told(MealsRecounted.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(MoneyMoved.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(LoanChanged.self) { received, tx, _ in try tell(loans: received, in: tx) },
             told(CourseSignUpChanged.self) { NewsOfCourses.notice(of: $0.event, version: $0.version) },

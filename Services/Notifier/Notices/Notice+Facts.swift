@@ -35,6 +35,8 @@ extension Notice {
         case refund(amount: Money, goods: String)
         /// Money moved without a purchase; the amount is negative when it left the account.
         case movement(MovementKind, amount: Money)
+        /// The accountant has recounted who pays for meals; the amount is negative when the family was charged more.
+        case recount(amount: Money, causes: [RecountCause], firstDay: Day, lastDay: Day)
         /// The account fell below the threshold that the guardians have set.
         case lowBalance(available: Money, threshold: Money)
         case service(ServiceNews, title: String)
@@ -70,7 +72,7 @@ extension Notice {
             case .refusal: .refusal
             case .complaintAnswer: .answer
             case .topUp, .refund: .topUp
-            case .movement: .movement
+            case .movement, .recount: .movement
             case .lowBalance: .lowBalance
             case .service, .documentEnds, .mealChangedByPupil: .service
             case .transfer: .transfer

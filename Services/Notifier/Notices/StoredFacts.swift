@@ -57,6 +57,8 @@ struct StoredFacts: Codable, Sendable {
     private var refusal: FundingRefusal?
     private var budget: Money?
     private var category: String?
+    private var causes: [RecountCause]?
+    private var since: Day?
     private var isStanding: Bool?
     private var isWanted: Bool?
 
@@ -95,6 +97,8 @@ struct StoredFacts: Codable, Sendable {
         case .topUp(let amount, let method): (self.amount, self.method) = (amount, method)
         case .refund(let amount, let goods): (self.amount, text) = (amount, goods)
         case .movement(let kind, let amount): (movement, self.amount) = (kind, amount)
+        case .recount(let amount, let causes, let firstDay, let lastDay):
+            (self.amount, self.causes, since, until) = (amount, causes, firstDay, lastDay)
         case .lowBalance(let available, let threshold): (amount, below) = (available, threshold)
         case .service(let news, let title):
             text = title
@@ -190,6 +194,8 @@ struct StoredFacts: Codable, Sendable {
         case .answer: try .complaintAnswer(saleID: required(sale), items: required(items), text: required(text))
         case .topUp where method == nil: try .refund(amount: required(amount), goods: required(text))
         case .topUp: try .topUp(amount: required(amount), method: required(method))
+        case .movement where causes != nil:
+            try .recount(amount: required(amount), causes: required(causes), firstDay: required(since), lastDay: required(until))
         case .movement: try .movement(required(movement), amount: required(amount))
         case .lowBalance: try .lowBalance(available: required(amount), threshold: required(below))
         case .service where category != nil: try .documentEnds(category: required(category), lastDay: required(until))

@@ -183,6 +183,17 @@ enum WhenSomethingHappens {
             facts: .movement(moved.kind, amount: moved.amount), version: version)
     }
 
+    /// One notice for all days of a recount; none where the child's account did not move. It names no category.
+    static func notice(of recount: MealsRecounted, version: Int64) -> Notice? {
+        let moved: [MealCorrection] = recount.corrections.filter { $0.family != .zero && $0.family.absolute <= .mostWritten }
+        guard let first = moved.map(\.day).min(), let last = moved.map(\.day).max() else { return nil }
+        let causes: [RecountCause] = RecountCause.allCases.filter(moved.map(\.cause).contains)
+        return Notice(
+            id: .derived(from: recount.recountID, "notice"), childID: recount.personID, schoolID: recount.account.schoolID,
+            day: recount.account.day, at: recount.at, audience: .guardians, topic: .money,
+            facts: .recount(amount: moved.map(\.family).total, causes: causes, firstDay: first, lastDay: last), version: version)
+    }
+
     /// Paid services are the guardians' business, as money is (ID-35).
     /// What is bought once ends by itself, and that is no news.
     static func notice(of change: SubscriptionChanged, day: Day, version: Int64) -> Notice? {

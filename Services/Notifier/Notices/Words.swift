@@ -65,6 +65,7 @@ struct Words: Sendable {
         case .topUp(_, let way): return method(way)
         case .refund(_, let goods): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
         case .movement(let kind, let amount): return movement(kind, amount)
+        case .recount(let amount, let causes, let first, let last): return recount(amount, causes, from: first, to: last)
         case .lowBalance(let available, let threshold):
             return tr("Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
         case .service(let news, let title): return service(news, title)
@@ -194,6 +195,22 @@ struct Words: Sendable {
         case "snack": tr("afternoon snack")
         default: tr("meal")
         }
+    }
+
+    private func recount(_ amount: Money, _ causes: [RecountCause], from first: Day, to last: Day) -> String {
+        let days: String = first == last ? format.date(first) : "\(format.date(first)) – \(format.date(last))"
+        let why: String = causes.map { cause -> String in
+            switch cause {
+            case .granted: tr("a benefit applies, and the budget pays")
+            case .withdrawn: tr("no benefit applied, and the budget does not pay")
+            case .raised: tr("the budget pays more by the benefit")
+            case .lowered: tr("the budget pays less by the benefit")
+            case .reassigned: tr("the budget pays by another benefit")
+            }
+        }.joined(separator: "; ")
+        return amount < .zero
+            ? tr("Meals of %@ recounted, %@ more is charged: %@", days, format.money(-amount), why)
+            : tr("Meals of %@ recounted, %@ is back on the account: %@", days, format.money(amount), why)
     }
 
     private func movement(_ kind: MovementKind, _ amount: Money) -> String {

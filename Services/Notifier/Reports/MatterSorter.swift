@@ -95,7 +95,7 @@ struct MatterSorter {
             return until >= today ? .answer : .other
         case .transfer, .course, .enrolment, .certificate(.requestDeclined), .certificate(.reserveRefused):
             return .place
-        case .mealsCancelled, .refund, .movement, .service, .loanReminder, .shrinkingCertificate, .certificate:
+        case .mealsCancelled, .refund, .movement, .recount, .service, .loanReminder, .shrinkingCertificate, .certificate:
             return .other
         }
     }

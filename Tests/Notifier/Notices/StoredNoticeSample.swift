@@ -96,6 +96,9 @@ struct StoredNoticeSample: Sendable {
     private static let ofMoney: [Self] = [
         Self("topUp", #"{"amount": 3200, "method": "cashDesk"}"#, .topUp(amount: sum, method: .cashDesk)),
         Self("topUp", #"{"text": "Булочка", "amount": 3200}"#, .refund(amount: sum, goods: "Булочка")),
+        Self(
+            "movement", #"{"amount": -3200, "causes": ["lowered"], "since": "2026-12-25", "until": "2026-12-26"}"#,
+            .recount(amount: -sum, causes: [.lowered], firstDay: day - 1, lastDay: day)),
         Self("movement", #"{"amount": -3200, "movement": "familyTransfer"}"#, .movement(.familyTransfer, amount: -sum)),
         Self("lowBalance", #"{"below": 50000, "amount": 3200}"#, .lowBalance(available: sum, threshold: Money(roubles: 500))),
         Self(

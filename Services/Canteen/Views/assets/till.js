@@ -15,14 +15,16 @@
     line.replaceChildren(text, " ", make("b", {}, money(kopecks)));
   };
 
-  // What the budget pays of a bill, as Ledger's budget_parts.sql decides it: one portion of each meal, by the cover that can pay most.
+  // What the budget pays of a bill, as Ledger's budget_parts.sql decides it: one portion of each meal, by a cover that is first, else by the
+  // one that can pay most. The examples in deploy/tills.md test it.
   const budgetOf = (portions, covers) => {
     const rests = covers.map((cover) => ({ ...cover }));
     return ["breakfast", "secondBreakfast", "lunch", "snack", "dinner", "secondDinner"].reduce((sum, meal) => {
       const price = Math.max(0, ...portions.filter((one) => one.meal === meal).map((one) => one.price)), part = (cover) => Math.min(price, cover.left);
-      const best = rests.filter((cover) => cover.meals.includes(meal)).reduce((first, cover) => (first && part(first) >= part(cover) ? first : cover), null);
+      const able = rests.filter((cover) => cover.meals.includes(meal) && part(cover) > 0), firsts = able.filter((cover) => cover.first);
+      const best = (firsts.length ? firsts : able).reduce((most, cover) => (most && part(most) >= part(cover) ? most : cover), null);
       const paid = best ? part(best) : 0;
-      if (best) best.left -= paid;
+      if (best) Object.assign(best, { left: best.left - paid, first: false });
       return sum + paid;
     }, 0);
   };
@@ -63,7 +65,7 @@
       continue;
     }
     const tiles = [...till.querySelectorAll("[data-add]")], pay = bill.querySelector(".pay"), after = bill.querySelector(".after[data-short]");
-    const covers = [...bill.querySelectorAll("[data-cover]")].map(({ dataset }) => ({ meals: dataset.cover.split(" "), left: Number(dataset.left) }));
+    const covers = [...bill.querySelectorAll("[data-cover]")].map(({ dataset }) => ({ meals: dataset.cover.split(" "), left: Number(dataset.left), first: "firstPayer" in dataset }));
     const lines = [...bill.querySelectorAll("[data-price]")].map((row) => ({ row, input: row.querySelector("input"), sum: row.querySelector("b"), price: Number(row.dataset.price), meal: row.dataset.meal }));
     const count = (spoken) => {
       let total = 0;
@@ -380,7 +382,7 @@
       covers = (pupil.covers?.[supply.days.indexOf(day)] || []).map((cover) => ({ ...cover }));
       for (const sale of own.filter((one) => one.day === today && one.budget)) {
         const able = covers.filter((one) => one.meals.some((meal) => sale.meals.includes(meal))), cover = able.find((one) => one.left >= sale.budget) || able[0];
-        if (cover) cover.left = Math.max(0, cover.left - sale.budget);
+        if (cover) Object.assign(cover, { left: Math.max(0, cover.left - sale.budget), first: false });
       }
       // The meals that he has had today: as last heard, and from this till since.
       had = new Set([...served.map((one) => one.meal), ...own.filter((sale) => sale.day === today).flatMap((sale) => sale.meals)]);

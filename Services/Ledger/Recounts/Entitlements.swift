@@ -1,0 +1,97 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A category of free meals as Ledger knows it now.
+struct KnownCategory: Sendable, Equatable {
+    /// All that decides what a category pays on a day.
+    struct Terms: Equatable {
+        let grades: [Int]
+        let category: BudgetDay.Category
+    }
+
+    let id: UUID
+    let title: String
+    let isByGrade: Bool
+    let grades: [Int]
+    let meals: [String]
+    let rates: [MealRate]
+    let validUntil: Day?
+
+    /// A school's categories that pay for meals.
+    static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [KnownCategory] {
+        try transaction.records(
+            """
+            select id, title, kind = 'grade' as is_by_grade, grade_from, grade_to, meals, rates, valid_until
+            from meal_category where school_id = \(school) and not ended and kind <> 'home' order by id
+            """
+        ) { row in
+            let lowest: Int = try row["grade_from"]
+            let highest: Int = try row["grade_to"]
+            return try KnownCategory(
+                id: row["id"], title: row["title"], isByGrade: row["is_by_grade"],
+                grades: (0...12).filter { lowest <= $0 && $0 <= highest }, meals: row["meals"],
+                rates: row["rates", as: JSON<[MealRate]>.self].value, validUntil: row["valid_until"])
+        }
+    }
+
+    /// Nil on a day on which it does not hold.
+    func terms(on day: Day) -> Terms? {
+        guard day <= (validUntil ?? day), let rate = rates.amount(on: day) else { return nil }
+        return Terms(grades: grades, category: BudgetDay.Category(id: id, meals: meals, rate: rate, isByGrade: isByGrade))
+    }
+}
+
+/// Which categories some children had at a school on past days, by the facts as known now (SM-3).
+///
+/// It is the rule of Canteen's view `entitled`, read from Ledger's copies.
+struct Entitlements: Sendable {
+    private struct Document: Sendable {
+        let category: UUID
+        let from: Day
+        let until: Day?
+    }
+
+    private let categories: [KnownCategory]
+    private let stays: [UUID: [ClassStay]]
+    private let grades: [UUID: Int]
+    private let documents: [UUID: [Document]]
+
+    init(of children: [UUID], at school: UUID, in transaction: borrowing Transaction) throws {
+        categories = try KnownCategory.all(of: school, in: transaction)
+        let erased: Set<UUID> = Set(
+            try transaction.rows(
+                "select person_id from certificate_account where person_id = any(\(children)) and is_erased",
+                as: UUID.self))
+        let all: [ClassStay] = try Directory.stays(ofPupils: children.filter { !erased.contains($0) }, in: transaction)
+        stays = Dictionary(grouping: all, by: \.personID).mapValues { $0.filter { $0.schoolID == school } }
+        grades = Dictionary(
+            try transaction.rows(
+                "select id, grade from directory_class where id = any(\(Array(Set(all.map(\.classID)))))",
+                as: UUID.self, Int.self), uniquingKeysWith: { $1 })
+        let held: [(UUID, [Document])] = try transaction.rows(
+            """
+            select person_id, category_id, valid_from, valid_until from meal_entitlement
+            where person_id = any(\(children)) and not ended
+            """, as: UUID.self, UUID.self, Day.self, Day?.self
+        ).map { ($0.0, [Document(category: $0.1, from: $0.2, until: $0.3)]) }
+        documents = Dictionary(held, uniquingKeysWith: +)
+    }
+
+    /// False for a child whose classes and documents are erased or have not arrived: no right of his can be told.
+    func knows(_ child: UUID) -> Bool { stays[child]?.allSatisfy { grades[$0.classID] != nil } ?? false }
+
+    /// Nil on a day on which he was in no class of the school.
+    func grade(of child: UUID, on day: Day) -> Int? {
+        stays[child]?.last { $0.includes(day) }.flatMap { grades[$0.classID] }
+    }
+
+    func categories(of child: UUID, on day: Day) -> [BudgetDay.Category] {
+        guard let grade = grade(of: child, on: day) else { return [] }
+        let held: [UUID] = (documents[child] ?? []).filter { $0.from <= day && day <= ($0.until ?? day) }.map(\.category)
+        return categories.filter { $0.isByGrade || held.contains($0.id) }.compactMap { $0.terms(on: day) }
+            .filter { $0.grades.contains(grade) }.map(\.category)
+    }
+}

@@ -1,0 +1,186 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// The differences between what the budget owes for a school's meals, by the facts as known now, and what it has paid.
+struct Recount: Sendable, Equatable {
+    /// What is to be corrected in one charge.
+    struct Difference: Sendable, Equatable {
+        let charge: StandingCharge
+        let cause: RecountCause
+        /// Of the child on the meal's day.
+        let grade: Int?
+        /// What the categories pay in addition; below zero what they get back.
+        let parts: [BudgetPart]
+        /// How many corrections the charge has had.
+        var earlier: Int = 0
+        /// What the family gets back; below zero what it is charged.
+        var family: Money = .zero
+        /// The same of each subsidy.
+        var subsidies: [UUID: Money] = [:]
+
+        /// Of its correction. A charge's next correction has one id, whoever posts it.
+        var id: UUID { .derived(from: charge.id, "correction \(earlier)") }
+
+        /// All that the accountant agrees to.
+        var fingerprint: String {
+            let parts: [String] = parts.map { "\($0.categoryID.text) \($0.meal) \($0.amount.kopecks)" }
+            return "\(id.text) \(family.kopecks) \(parts.joined(separator: " "))"
+        }
+    }
+
+    /// Whose meals are compared, and of which days.
+    enum Scope: Sendable {
+        case school(ClosedRange<Day>)
+        /// Each account from its day on.
+        case accounts([UUID: Day])
+    }
+
+    /// By account, day and time of sale.
+    let differences: [Difference]
+
+    /// The first day that is recounted: older documents may have been deleted after their term of keeping.
+    static func firstDay(today: Day) -> Day { (1...12).reduce(Month(of: today)) { month, _ in month.previous }.first }
+
+    /// Compares a month's meals, and those of any month whose documents or categories have changed since.
+    ///
+    /// - Parameter month: nil for the latter alone.
+    init(of school: UUID, month: Month?, today: Day, in transaction: borrowing Transaction) throws {
+        let noted: [(UUID, Day)] = try transaction.rows(
+            "select account_id, first_day from account_to_recount where school_id = \(school)", as: UUID.self, Day.self)
+        var scopes: [Scope] = noted.isEmpty ? [] : [.accounts(Dictionary(noted, uniquingKeysWith: min))]
+        if let month { scopes.append(.school(month.first...(month.next.first - 1))) }
+        try self.init(of: school, scopes, today: today, in: transaction)
+    }
+
+    /// - Parameter days: nil for all days of the scopes.
+    init(
+        of school: UUID, _ scopes: [Scope], only days: Set<Day>? = nil, today: Day, in transaction: borrowing Transaction
+    ) throws {
+        var charges: [UUID: StandingCharge] = [:]
+        for scope in scopes {
+            let ids: SQL = scope.charges(at: school, since: Self.firstDay(today: today))
+            for charge in try StandingCharge.all(among: ids, in: transaction) { charges[charge.id] = charge }
+        }
+        let chosen: [StandingCharge] = charges.values.filter { days?.contains($0.day) ?? true }
+        let found: [Difference] = try Self.compare(chosen, at: school, in: transaction)
+        differences = try found.isEmpty ? [] : Self.shared(found, in: transaction)
+    }
+
+    /// The differences of each account.
+    var accounts: [[Difference]] {
+        Dictionary(grouping: differences, by: \.charge.accountID).sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    private struct ChildDay: Hashable {
+        let child: UUID
+        let day: Day
+    }
+
+    private static func compare(
+        _ charges: [StandingCharge], at school: UUID, in transaction: borrowing Transaction
+    ) throws -> [Difference] {
+        guard let first = charges.map(\.day).min() else { return [] }
+        let rights: Entitlements = try Entitlements(of: Array(Set(charges.map(\.personID))), at: school, in: transaction)
+        let found: [Difference] = Dictionary(grouping: charges) { ChildDay(child: $0.personID, day: $0.day) }
+            .filter { rights.knows($0.key.child) }
+            .flatMap { key, charges in
+                differences(
+                    in: charges, rights.categories(of: key.child, on: key.day),
+                    grade: rights.grade(of: key.child, on: key.day))
+            }
+        guard !found.isEmpty else { return [] }
+        // A meal is paid once. After a move that was dated back, the school that has paid gives its part back first.
+        let paidElsewhere: [ChildDay] = try transaction.rows(
+            """
+            select m.person_id, p.day from meals_account m cross join lateral (
+                select day from budget_part where account_id = m.id and day >= \(first) and school_id <> \(school)
+                group by day having sum(amount) > 0
+            ) p where m.id = any(\(Array(Set(found.map(\.charge.accountID)))))
+            """, as: UUID.self, Day.self
+        ).map { ChildDay(child: $0.0, day: $0.1) }
+        return found.filter {
+            $0.cause == .withdrawn || !paidElsewhere.contains(ChildDay(child: $0.charge.personID, day: $0.charge.day))
+        }.sorted {
+            ($0.charge.accountID, $0.charge.day, $0.charge.sale.soldAt, $0.charge.id)
+                < ($1.charge.accountID, $1.charge.day, $1.charge.sale.soldAt, $1.charge.id)
+        }
+    }
+
+    /// Compares one child's day. While each category has paid what it owes, it does not matter in which sale.
+    private static func differences(
+        in charges: [StandingCharge], _ categories: [BudgetDay.Category], grade: Int?
+    ) -> [Difference] {
+        let owed: BudgetDay = BudgetDay(sales: charges.map(\.sale), categories: categories)
+        let paid: [UUID: Money] = Dictionary(
+            charges.flatMap(\.parts).map { ($0.categoryID, $0.amount) }, uniquingKeysWith: +)
+        let isDescribed: Bool = charges.allSatisfy { $0.parts.isEmpty || !$0.sale.portions.isEmpty }
+        guard owed.totals != paid, isDescribed else { return [] }
+        let before: Money = paid.values.total
+        let after: Money = owed.totals.values.total
+        let cause: RecountCause =
+            before == .zero
+            ? .granted : after == .zero ? .withdrawn : after > before ? .raised : after < before ? .lowered : .reassigned
+        return charges.compactMap { charge in
+            let all: [BudgetPart] = (owed.parts[charge.sale.id] ?? []) + charge.parts.map(\.negated)
+            let parts: [BudgetPart] = Dictionary(grouping: all) { "\($0.meal) \($0.categoryID.text)" }
+                .sorted { $0.key < $1.key }
+                .map { BudgetPart(categoryID: $1[0].categoryID, meal: $1[0].meal, amount: $1.amount) }
+                .filter { $0.amount != .zero }
+            return parts.isEmpty ? nil : Difference(charge: charge, cause: cause, grade: grade, parts: parts)
+        }
+    }
+
+    /// Divides each difference between the family and its subsidies.
+    private static func shared(_ found: [Difference], in transaction: borrowing Transaction) throws -> [Difference] {
+        let ids: [UUID] = found.map(\.charge.id)
+        let payers: [UUID: [StandingCharge.Payer]] = try StandingCharge.payers(of: ids, in: transaction)
+        let earlier: [UUID: Int] = Dictionary(
+            try transaction.rows(
+                "select about_id, count(*) from correction where about_id = any(\(ids)) group by about_id",
+                as: UUID.self, Int.self), uniquingKeysWith: +)
+        var funds: SubsidyFunds = try SubsidyFunds(of: Array(Set(found.map(\.charge.accountID))), in: transaction)
+        return found.map { unshared in
+            var difference: Difference = unshared
+            difference.earlier = earlier[difference.charge.id] ?? 0
+            difference.subsidies = funds.share(
+                difference.parts.amount, of: difference.charge, paidBy: payers[difference.charge.id] ?? [])
+            difference.family = difference.parts.amount - difference.subsidies.values.total
+            return difference
+        }
+    }
+}
+
+extension Recount.Scope {
+    /// A subquery of the ids of the charges that were paid to a school's supplier.
+    fileprivate func charges(at school: UUID, since oldest: Day) -> SQL {
+        let supplier: UUID = OrganisationAccount.supplier.id(of: school)
+        switch self {
+        case .school(let days):
+            let first: Day = max(days.lowerBound, oldest)
+            return """
+                select charge_id from meal_line
+                where supplier_id = \(supplier) and kind = 'charge' and (portions is not null or budget > 0)
+                    and made_at >= \(SchoolZone.moscow.start(of: first - 1)) and day between \(first) and \(days.upperBound)
+                """
+        case .accounts(let firstDays):
+            let accounts: [UUID] = Array(firstDays.keys)
+            let days: [Day] = firstDays.values.map { max($0, oldest) }
+            return """
+                select k.id from unnest(\(accounts)::uuid[], \(days)::date[]) as a (id, first_day)
+                cross join lateral (
+                    select id, decided_at, meal_on, business_on, portions, budget, payee_id from charge
+                    where account_id = a.id and payee_id is not null and decided_at >= a.first_day - 2
+                    union all
+                    select id, decided_at, meal_on, business_on, portions, budget, payee_id from charge
+                    where account_id = a.id and payee_id is null and decided_at >= a.first_day - 2
+                    offset 0
+                ) k
+                where coalesce(k.meal_on, k.business_on) >= a.first_day and (k.portions is not null or k.budget > 0)
+                    and (k.payee_id = \(supplier) or k.payee_id is null
+                        and exists (select from entry e where e.transfer_id = k.id and e.account_id = \(supplier) offset 0))
+                """
+        }
+    }
+}

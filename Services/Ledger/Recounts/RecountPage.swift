@@ -1,0 +1,163 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The preview of a recount, and the recounts that were made.
+struct RecountPage: Page {
+    /// The corrections of one press of the button.
+    struct Made: Encodable, Sendable, Equatable {
+        let when: String
+        let author: String
+        let reason: String
+        let sums: String
+    }
+
+    static let template: String = "month/recount"
+    let title: String
+    let section: String = "month"
+    let schoolName: String
+    let month: String
+    let months: Pager
+    let refusal: String?
+    let preview: CorrectionPreview?
+    let nothing: StateBlock?
+    /// What the families get back together; below zero what they are charged.
+    let toFamilies: Money
+    let made: [Made]
+    let back: String
+
+    static func address(_ school: UUID, _ month: Month) -> String {
+        Routes.address("/ledger/schools/{school}/recount", school, query: ["month": month.iso])
+    }
+}
+
+extension RecountPage {
+    private struct Reading: Sendable {
+        let name: String
+        let recount: Recount
+        let accounts: [UUID: Account]
+        let titles: [UUID: String]
+        /// The first month that is open; nil while none is closed.
+        let firstOpen: Month?
+        let made: [Made]
+
+        init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
+            name = try Directory.school(school, in: transaction)?.name ?? ""
+            recount = try Recount(of: school, month: month, today: visit.today, in: transaction)
+            let children: [UUID] = Array(Set(recount.differences.map(\.charge.personID)))
+            accounts = Dictionary(
+                try transaction.accounts(.children(children), at: visit.now).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+            titles = Dictionary(
+                try transaction.rows(
+                    "select id, title from meal_category where school_id = \(school)", as: UUID.self, String.self),
+                uniquingKeysWith: { $1 })
+            firstOpen = try transaction.first(
+                "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self
+            ).map { Month(of: $0).next }
+            made = try transaction.records(
+                """
+                select made_at, made_by, reason, count(distinct account_id) as accounts, sum(amount)::bigint as amount
+                from correction
+                where school_id = \(school) and subject = 'meal' and made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
+                    and (month = \(month.first) or day between \(month.first) and \(month.next.first - 1))
+                group by made_at, made_by, reason order by made_at desc limit 20
+                """
+            ) { row in
+                let isOwn: Bool = try row["made_by", as: UUID.self] == visit.viewer.personID
+                let accounts: String = try visit.trn(row["accounts", as: Int.self], "%d account", "%d accounts")
+                return try Made(
+                    when: visit.format.moment(row["made_at"], now: visit.now),
+                    author: isOwn ? visit.tr("you") : visit.tr("accountant"), reason: row["reason"],
+                    sums: visit.tr("%@; to the families: %@ ₽", accounts, visit.signed(row["amount"])))
+            }
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school: UUID = try visit.uuid("school")
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let shown: Month = RecountForm.month(askedIn: visit)
+        let read: Reading = try await database.read { try Reading(school, shown, visit, in: $0) }
+        let differences: [Recount.Difference] = read.recount.differences
+        let oldest: Month = Month(of: Recount.firstDay(today: visit.today))
+        title = visit.tr("Recount of meals")
+        schoolName = read.name
+        month = shown.iso
+        months = Pager(
+            visit.tr("Month"), visit.monthTitle(shown), before: shown > oldest ? Self.address(school, shown.previous) : nil,
+            visit.tr("Earlier"), after: shown < Month(of: visit.today) ? Self.address(school, shown.next) : nil,
+            visit.tr("Later"))
+        refusal = form.errors[CorrectionPreview.inputs.seen]
+        toFamilies = differences.map(\.family).total
+        made = read.made
+        back = Routes.address("/ledger/schools/{school}/month", school, query: ["month": shown.iso])
+        let why: String =
+            shown < oldest
+            ? visit.tr("Meals are recounted for this month and the twelve before it.")
+            : visit.tr("The budget and the families have paid what today's documents and rates say.")
+        nothing = differences.isEmpty ? .empty(visit.tr("Nothing to recount"), why) : nil
+        preview =
+            differences.isEmpty
+            ? nil
+            : CorrectionPreview(
+                rows: read.recount.accounts.compactMap { Self.row($0, at: school, read, visit) }.sorted { $0.title < $1.title },
+                amountTitle: visit.tr("To the family, ₽"), notes: Self.notes(read, visit),
+                action: Self.address(school, shown),
+                seen: CorrectionPreview.digest(of: differences.map(\.fingerprint)),
+                reason: form.field(CorrectionPreview.inputs.reason), button: visit.tr("Recount"))
+    }
+
+    private static func row(
+        _ differences: [Recount.Difference], at school: UUID, _ read: Reading, _ visit: Visit
+    ) -> CorrectionPreview.Row? {
+        guard let account = differences.first.flatMap({ read.accounts[$0.charge.accountID] }) else { return nil }
+        var details: [String] = RecountCause.allCases.compactMap { cause in
+            let days: [Day] = Set(differences.filter { $0.cause == cause }.map(\.charge.day)).sorted()
+            guard let first = days.first, let last = days.last else { return nil }
+            let count: String = visit.trn(days.count, "%d day", "%d days")
+            let when: String = first == last ? visit.date(first) : "\(visit.date(first)) – \(visit.date(last)), \(count)"
+            return "\(when): \(visit.words(cause))"
+        }
+        details += byCategory(differences, read, visit)
+        let subsidies: Money = differences.flatMap(\.subsidies.values).total
+        if subsidies != .zero { details.append(visit.tr("To the subsidy: %@ ₽", visit.signed(subsidies))) }
+        let family: Money = differences.map(\.family).total
+        if family < .zero, account.balance + family < .zero {
+            details.append(visit.tr("The account will owe %@.", visit.money(-(account.balance + family))))
+        }
+        let isHere: Bool = account.schoolID == school && account.isOpen
+        if !isHere { details.append(visit.tr("The pupil has left this school.")) }
+        return CorrectionPreview.Row(
+            account.number.spacedNumber,
+            address: isHere ? Routes.address("/ledger/children/{child}/statement", account.personID) : nil,
+            details: details, amount: visit.signed(family))
+    }
+
+    private static func byCategory(_ differences: [Recount.Difference], _ read: Reading, _ visit: Visit) -> [String] {
+        Dictionary(grouping: differences.flatMap(\.parts), by: \.categoryID).filter { $0.value.amount != .zero }
+            .map { category, parts in
+                let title: String = read.titles[category] ?? visit.tr("Category")
+                return parts.amount > .zero
+                    ? visit.tr("«%@» pays %@ more.", title, visit.money(parts.amount))
+                    : visit.tr("«%@» pays %@ less.", title, visit.money(-parts.amount))
+            }.sorted()
+    }
+
+    private static func notes(_ read: Reading, _ visit: Visit) -> [String] {
+        let families: [Money] = read.recount.accounts.map { $0.map(\.family).total }
+        let back: Money = families.filter { $0 > .zero }.total
+        let charged: Money = -families.filter { $0 < .zero }.total
+        let late: Month? = read.firstOpen.flatMap { open in
+            read.recount.differences.contains { $0.charge.day < open.first } ? open : nil
+        }
+        return [
+            back == .zero ? nil : visit.tr("Families get back %@.", visit.money(back)),
+            charged == .zero ? nil : visit.tr("Families are charged %@ more.", visit.money(charged)),
+            visit.tr("The supplier's sum stays. A family whose balance changes is told why; the parents also read your reason."),
+            late.map { visit.tr("Closed months stay as they are. Their corrections stand in %@.", visit.monthName($0)) },
+        ].compactMap(\.self)
+    }
+}

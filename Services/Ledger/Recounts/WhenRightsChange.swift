@@ -1,0 +1,73 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Keeps Canteen's categories and documents, and notes the accounts whose past meals a change reaches.
+///
+/// So a recount finds them in closed months too, without reading a year of the school's charges.
+enum WhenRightsChange {
+    static let hearing: Hearing = Hearing(
+        queue: "ledger.categories",
+        [
+            .each(MealCategoryChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) },
+            .each(MealEntitlementChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) }
+                .kept(in: "meal_entitlement"),
+        ])
+
+    static func react(to heard: Received<MealCategoryChanged>, in transaction: borrowing Transaction, at now: Date) throws {
+        let school: UUID = heard.event.schoolID
+        let before: [KnownCategory] = try KnownCategory.all(of: school, in: transaction)
+        try KnownCategories.remember(heard, in: transaction)
+        let after: [KnownCategory] = try KnownCategory.all(of: school, in: transaction)
+        let today: Day = try today(at: school, now, in: transaction)
+        let changed: Day? = (Recount.firstDay(today: today)...today).first { day in
+            before.compactMap { $0.terms(on: day) } != after.compactMap { $0.terms(on: day) }
+        }
+        if let changed { try note(.school(changed...today), at: school, today: today, in: transaction) }
+    }
+
+    static func react(to heard: Received<MealEntitlementChanged>, in transaction: borrowing Transaction, at now: Date) throws {
+        let document: MealEntitlementChanged = heard.event
+        let before: Day? = try transaction.first(
+            "select valid_from from meal_entitlement where id = \(document.entitlementID)", as: Day.self)
+        try KnownCategories.remember(heard, in: transaction)
+        let today: Day = try today(at: document.schoolID, now, in: transaction)
+        let first: Day = min(before ?? document.validFrom, document.validFrom)
+        try note(.accounts([Account.id(of: document.personID): first]), at: document.schoolID, today: today, in: transaction)
+    }
+
+    /// Notes the accounts that differ within a scope that lasts until today, and forgets those that no longer do.
+    static func note(_ scope: Recount.Scope, at school: UUID, today: Day, in transaction: borrowing Transaction) throws {
+        let compared: SQL =
+            switch scope {
+            case .school(let days): "first_day >= \(days.lowerBound)"
+            case .accounts(let days):
+                """
+                exists (
+                    select from unnest(\(Array(days.keys))::uuid[], \(Array(days.values))::date[]) as a (id, day)
+                    where a.id = account_id and a.day <= first_day)
+                """
+            }
+        try transaction.execute(
+            """
+            delete from account_to_recount
+            where school_id = \(school) and (\(compared) or first_day < \(Recount.firstDay(today: today) - 366))
+            """)
+        let firsts: [StandingCharge] = try Recount(of: school, [scope], today: today, in: transaction).accounts
+            .compactMap { $0.first?.charge }
+        guard !firsts.isEmpty else { return }
+        try transaction.execute(
+            """
+            insert into account_to_recount as known (school_id, account_id, first_day)
+            select \(school), a.id, a.day from unnest(\(firsts.map(\.accountID)), \(firsts.map(\.day))) as a (id, day)
+            on conflict (school_id, account_id) do update set first_day = least(known.first_day, excluded.first_day)
+            """)
+    }
+
+    private static func today(at school: UUID, _ now: Date, in transaction: borrowing Transaction) throws -> Day {
+        (try Directory.school(school, in: transaction)?.zone ?? .moscow).day(of: now)
+    }
+}

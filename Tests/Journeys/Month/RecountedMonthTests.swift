@@ -1,0 +1,95 @@
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+@testable import Ledger
+
+@Suite("A month with late facts") struct RecountedMonthTests {
+    private typealias School = MonthSchool
+
+    private struct RecountShown: Decodable {
+        struct Preview: Decodable {
+            let action: String
+            let seen: String
+        }
+
+        let preview: Preview
+    }
+
+    private static func recount(_ school: School, _ accountant: Browser) async throws {
+        let shown: RecountShown = try await accountant.monthPage(school.ledger("recount"), as: RecountShown.self)
+        let form: [String: String] = ["seen": shown.preview.seen, "reason": "Справка"]
+        #expect(try await accountant.post(shown.preview.action, form).status == .seeOther)
+        try await school.site.deliver()
+    }
+
+    /// The sums of a month's sheets, after their comparison with the books.
+    private static func sheets(_ month: Day, _ school: School) async throws -> MealSums {
+        try await school.sumUp()
+        return try await school.site.canteen.database.read { tx in
+            let booked: BookedMonth = try BookedMonth.of(school.id, SheetMonth(of: month), in: tx)
+            #expect(try MonthAgreement(of: booked, in: tx).state == .agrees)
+            return try FedDay.all(of: booked, in: tx).map(\.sums).total
+        }
+    }
+
+    @Test("SM-4, SM-8, SM-12: the check names what a recount moves, and the sheets follow it, in a closed month too")
+    func lateDocument() async throws {
+        try await School.run { school, readers in
+            let first: Day = School.october(1)
+            for day in [first, first + 1] {
+                school.setClock(day)
+                try await school.confirm(.lunch, of: [.paying], in: school.senior, on: day)
+            }
+            try await school.give(.poor, to: .paying, from: 1)
+            let checks: String = school.canteen("month/checks?month=2026-10")
+            let found: [String] = try await readers.director.monthPage(checks, as: MonthPages.Checks.self).lines
+            #expect(found.contains("unclaimed Котова Анна: 1, 2 октября"))
+            #expect(try await readers.accountant.get(checks).body.contains(school.ledger("recount")))
+            #expect(try await !readers.director.get(checks).body.contains(school.ledger("recount")))
+            try await Self.recount(school, readers.accountant)
+            #expect(try await !readers.accountant.get(checks).body.contains(school.ledger("recount")))
+            let october: MealSums = MealSums(cost: Money(roubles: 220), budget: Money(roubles: 164), childDays: 2)
+            #expect(try await Self.sheets(first, school) == october)
+
+            school.setClock(School.november(2))
+            try await school.sign(readers.accountant)
+            try await school.close("2026-10", readers.accountant)
+            try await school.save(.poor, rates: [(1, 9_000)])
+            try await Self.recount(school, readers.accountant)
+            #expect(try await Self.sheets(first, school) == october)
+            #expect(try await Self.sheets(School.november(1), school) == MealSums(budget: Money(roubles: 16)))
+            let lines: String = school.canteen("meal-sheet/lines?month=2026-11&class=\(school.senior.text)")
+            #expect(try await readers.director.get(lines).body.contains("перерасчёт"))
+        }
+    }
+
+    @Test("SM-4, AC-12: a lunch that is refunded out of a basket is no child-day, and can be sold again")
+    func refundedLine() async throws {
+        try await School.run { school, _ in
+            let day: Day = School.october(12)
+            school.setClock(day)
+            let sale: UUID = try await school.sell(lunchFor: 11_000, withBun: true, to: .poor, on: day)
+            let request: AskRefund = AskRefund(
+                id: .v7(), chargeID: Attempt.chargeID(of: sale, number: 1), child: school.id(.poor), amount: nil,
+                reason: "Не ел", by: school.accountant, lines: [0])
+            try await school.site.ledger.database.transaction { tx in
+                try request.run(in: tx, at: school.site.now)
+                try DecideRefund(id: request.id, child: request.child, refusal: nil, by: school.teacher)
+                    .run(in: tx, school.site.ledger.outbox, at: school.site.now)
+            }
+            try await school.site.deliver()
+            #expect(try await Self.sheets(day, school) == MealSums())
+            let served: [UUID: [Serving]] = try await school.site.canteen.database.read {
+                try Serving.of([request.child], on: day, in: $0)
+            }
+            #expect(served[request.child, default: []].isEmpty)
+        }
+    }
+}

@@ -1,0 +1,269 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+@Suite("Recounting who pays a meal", .serialized, .database(LedgerService.migrations)) struct RecountTests {
+    let school: RecountSchool = RecountSchool(books: SchoolOfTests())
+    var books: SchoolOfTests { school.books }
+    var masha: UUID { books.masha }
+    var today: Day { books.today }
+
+    private struct Shown: Decodable {
+        struct Preview: Decodable {
+            let action: String
+            let seen: String
+        }
+
+        let preview: Preview?
+        let toFamilies: Money
+    }
+
+    private func open() async throws {
+        try await books.open()
+        try await school.seat()
+        try await school.rate(8_800, of: school.poor)
+    }
+
+    private func shown(_ path: String, to reader: Browser) async throws -> Shown {
+        try JSONDecoder().decode(Shown.self, from: Data(try await reader.get(path, accept: "application/json").body.utf8))
+    }
+
+    @Test("SM-3, SM-12, AC-08: a late document gives the family 352 of 440 ₽ back, once, and the supplier keeps his")
+    func lateDocument() async throws {
+        try await Cabinet.story(books) { cabinet in
+            try await school.seat()
+            try await school.rate(8_800, of: school.poor)
+            for back in 1...4 { try await school.eat(masha, on: today - back) }
+            let accountant: Browser = try await cabinet.accountant()
+            let path: String = RecountPage.address(books.school, Month(of: today))
+            #expect(try await shown(path, to: accountant).preview == nil)
+            try await school.document(of: masha, from: today - 3)
+            let stale: Shown.Preview = try #require(try await shown(path, to: accountant).preview)
+            try await school.document(of: masha, from: today - 4, version: 2)
+            _ = try await accountant.post(stale.action, ["seen": stale.seen, "reason": "Справка"])
+            let page: Shown = try await shown(path, to: accountant)
+            let preview: Shown.Preview = try #require(page.preview)
+            _ = try await accountant.post(preview.action, ["seen": preview.seen, "reason": " "])
+            #expect(try await school.paid(by: masha) == 44_000 && page.toFamilies == .roubles(352))
+            #expect(try await accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            #expect(try await accountant.get(path).body.contains("«Малоимущие»: бюджет доплатит 352"))
+            let form: [String: String] = ["seen": preview.seen, "reason": "Справка <соцзащиты>"]
+            for stranger in [try await cabinet.reader(cabinet.otherAccountant), try await cabinet.mother()] {
+                #expect(try await stranger.get(path).status != .ok)
+                #expect(try await stranger.post(preview.action, form).status != .seeOther)
+            }
+            for _ in 1...2 { #expect(try await accountant.post(preview.action, form).location == path) }
+            #expect(try await school.paid(by: masha) == 8_800)
+            #expect(try await books.said().count { $0 == MealsRecounted.name } == 1)
+            #expect(try await accountant.get(path).body.contains("Справка &lt;соцзащиты&gt;"))
+            #expect(try await !accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+
+            let month: Month = Month(of: today)
+            let (report, act, settlement) = try await books.database.read { tx in
+                try (
+                    BudgetReport(of: books.school, month: month, in: tx), tx.supplierAct(of: books.school, month: month),
+                    tx.settlement(of: books.school, in: month, .moscow)
+                )
+            }
+            #expect(report.total == .roubles(352) && BudgetReport.Figures(report.entries).childDays == 4)
+            #expect(act.rows.map(\.count) == [4] && act.total == .roubles(440))
+            #expect(act.rows.first?.shares.budget == .roubles(352) && act.rows.first?.shares.parents == .roubles(88))
+            #expect(settlement.dueToSupplier == .roubles(440) && settlement.moved == .zero && settlement.ofOtherMonths == .zero)
+            try await familyReads(in: cabinet)
+            #expect(try await books.firstDifference() == nil)
+        }
+    }
+
+    /// Everybody who sees the money reads why; only a parent reads the accountant's words.
+    private func familyReads(in cabinet: Cabinet) async throws {
+        let person: UUID = .v7()
+        let grant: Guardianship = Guardianship(childID: masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
+        let rights: RightsChanged = RightsChanged(personID: person, version: 1, roles: [], children: [grant], ended: false)
+        _ = try await books.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        let path: String = "/ledger/children/\(masha.text)/statement"
+        let ofMother: String = try await cabinet.mother().get(path).body
+        let ofAunt: String = try await cabinet.reader(person).get(path).body
+        for page in [ofMother, ofAunt] { #expect(page.contains("Перерасчёт питания за") && page.contains("действует льгота")) }
+        #expect(ofMother.contains("соцзащиты") && !ofAunt.contains("соцзащиты") && !ofAunt.contains("Малоимущие"))
+    }
+
+    @Test("SM-5, AC-07: a rate moves both ways, a withdrawn document may leave a debt, and the limit follows")
+    func bothWays() async throws {
+        try await open()
+        try await school.document(of: masha, from: today - 30)
+        for back in (0...9).reversed() { try await school.eat(masha, on: today - back) }
+        try await books.limit(masha, 30)
+        for (version, rate, family) in [(2, 10_000, 1_000), (3, 6_000, 5_000)] as [(Int64, Int64, Int64)] {
+            try await school.rate(rate, of: school.poor, version: version)
+            let seen: Recount = try await school.preview()
+            #expect(seen.differences.allSatisfy { $0.cause == (rate > 8_800 ? .raised : .lowered) })
+            #expect(try await school.recount(seen) == 1)
+            #expect(try await school.recount(seen) == 0)
+            #expect(try await school.paid(by: masha) == family * 10)
+            #expect(try await books.account(masha)?.spentToday.kopecks == family)
+        }
+        try await school.document(of: masha, from: today - 30, ended: true, version: 2)
+        try await school.recount()
+        #expect(try await books.account(masha)?.balance == .roubles(-100))
+        #expect(try await school.paid(by: school.poor, for: masha) == 0)
+        #expect(try await books.firstDifference() == nil)
+    }
+
+    @Test("SM-12: a closed month stays, and its correction stands in the first open one, for a pupil who has moved too")
+    func closedMonth() async throws {
+        try await open()
+        let october: Month = books.october
+        for day in 20...22 { try await school.eat(masha, on: october.first + day) }
+        try await books.database.execute(
+            "insert into closed_month (school_id, month, closed_at) values (\(books.school), \(october.first), now())")
+        let signed: [SupplierAct.Row] = try await books.database.read { try $0.supplierAct(of: books.school, month: october).rows }
+        try await school.place(masha, at: .v7(), since: october.first + 22, version: 3)
+        try await school.document(of: masha, from: october.first)
+        #expect(try await school.recount() == 1)
+        #expect(try await school.paid(by: masha) == 33_000 - 17_600)
+        let (closed, open, report) = try await books.database.read { tx in
+            try (
+                tx.supplierAct(of: books.school, month: october).rows, tx.supplierAct(of: books.school, month: october.next).rows,
+                BudgetReport(of: books.school, month: october.next, in: tx)
+            )
+        }
+        #expect(closed.map(\.shares) == signed.map(\.shares))
+        #expect(open.map(\.key.corrected) == [october.first] && open.first?.count == 0)
+        #expect(open.first?.shares.amount == .zero && open.first?.shares.budget == .roubles(176))
+        #expect(report.corrections.map(\.childDays) == [1, 1] && report.own.isEmpty)
+        #expect(try await books.firstDifference() == nil)
+    }
+
+    @Test("AC-12: a corrected charge that is refunded or taken back gives each payer what he has in it")
+    func refundsAfter() async throws {
+        try await open()
+        let refunded: Charge = try await school.eat(masha, on: today - 1)
+        let reversed: Charge = try await school.eat(masha, on: today)
+        try await school.document(of: masha, from: today - 1)
+        try await school.recount()
+        try await school.refund(refunded, .roubles(30))
+        #expect(try await school.paid(by: masha) == 2_200)
+        try await school.refund(refunded, .roubles(80))
+        try await books.withdraw([reversed])
+        #expect(try await school.paid(by: masha) == 0)
+        #expect(try await school.paid(by: school.poor, for: masha) == 0)
+        #expect(try await school.preview().differences.isEmpty)
+        #expect(try await books.firstDifference() == nil)
+    }
+
+    @Test("AC-12, BY-02: the books refuse a refund that overlooks a correction") func overlooked() async throws {
+        try await open()
+        let charge: Charge = try await school.eat(masha, on: today)
+        try await school.document(of: masha, from: today)
+        try await school.recount()
+        let account: UUID = Account.id(of: masha)
+        let asCharged: Posting = Posting(
+            id: .v7(), kind: .refund, accountID: account, amount: charge.amount, day: today, by: books.accountant,
+            refund: .init(chargeID: charge.chargeID, saleID: charge.saleID, purchase: .personal, device: nil),
+            legs: [.meals(account, charge.amount), .organisation(OrganisationAccount.supplier.id(of: books.school), -charge.amount)])
+        await #expect(throws: PostgresError.self) { try await books.database.transaction { try $0.post(asCharged, at: books.now) } }
+        #expect(try await school.paid(by: masha) == 2_200)
+    }
+
+    @Test("AC-08: the family gets money back before its subsidy, and pays after it") func subsidies() async throws {
+        try await open()
+        let subsidy: GrantSubsidy = GrantSubsidy(
+            id: .v7(), child: masha, title: "Сироты", certificate: "У-17", issuer: "Опека", validFrom: today,
+            validUntil: today + 20, purpose: .any, amount: .roubles(50), rhythm: .once, by: books.accountant)
+        _ = try await books.database.transaction { try subsidy.run(in: $0, books.outbox, at: books.now) }
+        try await school.eat(masha, on: today)
+        for (version, isWithdrawn, family, left) in [(1, false, 0, 2_800), (2, true, 6_000, 0)] as [(Int64, Bool, Int64, Int64)] {
+            try await school.document(of: masha, from: today, ended: isWithdrawn, version: version)
+            try await school.recount()
+            #expect(try await school.paid(by: masha) == family)
+            #expect(try await books.database.rows("select balance from subsidy", as: Int64.self) == [left])
+        }
+        #expect(try await books.firstDifference() == nil)
+    }
+
+    @Test("SM-3: a meal passes to a category by grade, and an erased child is left as he is") func otherCategory() async throws {
+        try await open()
+        for child in [masha, books.egor] {
+            try await school.document(of: child, from: today)
+            try await school.eat(child, on: today)
+        }
+        try await books.database.transaction { try WhenChildIsForgotten.react(to: books.egor, in: $0, books.outbox, at: books.now) }
+        try await school.rate(8_800, of: school.primary)
+        #expect(try await school.preview().differences.map(\.cause) == [.reassigned])
+        try await school.recount()
+        #expect(try await school.paid(by: school.primary, for: masha) == 8_800)
+        #expect(try await school.paid(by: school.poor, for: masha) == 0)
+        #expect(try await school.paid(by: books.egor) == 2_200)
+        #expect(try await books.firstDifference() == nil)
+    }
+
+    @Test("AC-12, SM-4: of «lunch and juice» the refund that names the lunch leaves the juice to the family")
+    func lines() async throws {
+        try await Cabinet.story(books) { cabinet in
+            try await school.seat()
+            try await school.rate(8_800, of: school.poor)
+            try await school.document(of: masha, from: today)
+            let charge: Charge = try await school.eat(masha, on: today, juice: true)
+            for (lines, amount, refusal) in [
+                ([2], nil, .noLine), ([1], .roubles(31), .moreThanLines(.roubles(30))), ([0, 1], .roubles(110), .partOfSeveral),
+                ([], nil, .notAnAmount),
+            ] as [(Set<Int>, Money?, RefundRefused)] {
+                await #expect(throws: refusal) { try await school.refund(charge, lines: lines, amount) }
+            }
+            let mother: Browser = try await cabinet.mother()
+            let path: String = "/ledger/children/\(masha.text)/charges/\(charge.chargeID.text)/refund"
+            #expect(try await mother.get(path).body.contains("Товары буфета"))
+            let form: [String: String] = ["id": UUID.v7().text, "line": "0", "amount": "", "reason": "Не обедала"]
+            for _ in 1...2 { #expect(try await mother.post(path, form).location == path) }
+            let waiting: String = try await mother.get(path).body.replacing("\u{A0}", with: " ")
+            #expect(waiting.contains("88 ₽") && waiting.contains("за: обед"))
+            let requests: [UUID] = try await books.database.rows("select id from refund_request", as: UUID.self)
+            let decision: DecideRefund = DecideRefund(id: try #require(requests.first), child: masha, refusal: nil, by: books.accountant)
+            try await books.database.transaction { try decision.run(in: $0, books.outbox, at: books.now) }
+            #expect(try await school.paid(by: masha) == 3_000 && requests.count == 1)
+            #expect(try await school.paid(by: school.poor, for: masha) == 0)
+            #expect(try await books.account(masha)?.spentToday == .roubles(30))
+            #expect(try await school.preview().differences.isEmpty)
+            let act: SupplierAct = try await books.database.read { try $0.supplierAct(of: books.school, month: Month(of: today)) }
+            #expect(act.rows.map(\.key.subject) == [.buffet] && act.total == .roubles(30))
+            #expect(try await books.firstDifference() == nil)
+        }
+    }
+
+    @Test("SM-3, SM-5: the same meals cost the same whenever the document came", arguments: Seeds.of(UInt64(1)...3))
+    func anyOrder(_ seed: UInt64) async throws {
+        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        try await open()
+        try await school.rate(16_804, of: school.poor, meals: ["breakfast", "lunch"], version: 2)
+        try await school.rate(7_109, of: school.primary, meals: dice.chance(50) ? ["breakfast"] : ["breakfast", "lunch"])
+        try await school.document(of: masha, from: today - 1)
+        let baskets: [[String]] = [["breakfast"], ["lunch"], ["breakfast", "lunch"]]
+        let sales: [(meals: [String], day: Day, juice: Bool, refunded: Bool)] = (0..<4).map { _ in
+            (baskets[dice.below(3)], today - dice.below(3), dice.chance(50), dice.chance(30))
+        }
+        for child in [masha, books.egor] {
+            for sale in child == masha ? sales : sales.shuffled(using: &dice) {
+                let charge: Charge = try await school.eat(child, sale.meals, on: sale.day, juice: sale.juice)
+                if dice.chance(50) { try await school.recount() }
+                if sale.refunded { try await school.refund(charge, lines: [0]) }
+            }
+        }
+        try await school.document(of: books.egor, from: today - 1)
+        try await school.recount()
+        #expect(try await school.paid(by: masha) == school.paid(by: books.egor), "seed \(seed)")
+        for category in [school.poor, school.primary] {
+            #expect(try await school.paid(by: category, for: masha) == school.paid(by: category, for: books.egor), "seed \(seed)")
+        }
+        #expect(try await school.preview().differences.isEmpty, "seed \(seed)")
+        #expect(try await books.firstDifference() == nil, "seed \(seed)")
+    }
+}
