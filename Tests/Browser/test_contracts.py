@@ -51,9 +51,10 @@ def open_programme(mother, words, title):
     return row
 
 
-def apply(page, row, born):
+def apply(page, row):
     row.get_by_role("link", name=re.compile("^Подать заявку")).click()
-    page.get_by_label("Дата рождения").fill(born)
+    expect(page.locator("main")).to_contain_text("По данным школы")
+    expect(page.get_by_label("Дата рождения")).to_have_count(0)
     fits(page)
     submit(page, "Подать заявку")
     said(page, "Заявка отправлена")
@@ -82,8 +83,10 @@ def stop(page):
 
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_from_the_keepers_activation_to_the_mothers_rating(visitor, demo, guardian, palace, size):
-    parent = guardian(younger_than=17)
-    child, number, born = parent.children[0], f"{random.randrange(10**10):010}", f"{demo.today.year - 10}-01-15"
+    parent = guardian(younger_than=14, where="""not exists (
+        select from identity.guardianship g join identity.person c on c.id = g.child_id
+        where g.guardian_id = p.id and coalesce(age(c.birth_on) < interval '8 years', true))""")
+    child, number = parent.children[0], f"{random.randrange(10**10):010}"
     mother = visitor(size=size)
     sign_in(mother.page, parent.login, PASSWORD)
 
@@ -113,8 +116,8 @@ def test_from_the_keepers_activation_to_the_mothers_rating(visitor, demo, guardi
     row = open_programme(mother, "роботы", ROBOTICS)
     expect(row).to_contain_text("Доплачивают родители")
     part = row.locator("dl > div", has_text="Оплачивает сертификат").first.locator("dd").inner_text()
-    apply(page, row, born)
-    apply(page, open_programme(mother, "плаванию", SWIMMING), born)
+    apply(page, row)
+    apply(page, open_programme(mother, "плаванию", SWIMMING))
 
     # The organisation starts on its applications; the certificate's place is held until the money is reserved.
     desk = visitor("organiser", size).go("/")

@@ -144,6 +144,22 @@ import Web
         }
     }
 
+    @Test("CE-2, CE-3: a family without a number asks for a certificate, once however often it presses")
+    func withoutNumber() async throws {
+        try await palace.open()
+        try await on("2026-09-01") { [self] mother, _ in
+            expect(try await mother.get(page), ["не выдан", "Запросить сертификат"])
+            for _ in 1...2 { #expect(try await mother.post("\(page)/request").location == "\(page)?done=requested") }
+            let sent: [CertificateTyped] = try await ledger.published(CertificateTyped.self, about: school.masha)
+            #expect(sent.map(\.number) == [""])
+            let texts: [String] = ["ждёт проверки", "Запрос на выдачу сертификата", "Указать номер"]
+            expect(try await mother.get(page), texts, without: ["Запросить сертификат"])
+            try await palace.activate()
+            expect(try await mother.get(page), ["№ 0512345678", "активирован"], without: ["ждёт проверки"])
+            #expect(try await mother.post("\(page)/request").location == "\(page)?done=active")
+        }
+    }
+
     @Test("SE-11, SE-10: protection and address need no number; another adult reads and decides nothing; the pupil has no page")
     func settings() async throws {
         try await palace.open()
@@ -204,7 +220,7 @@ import Web
             let now = try Palace.noon("2026-09-01")
             expect(try await mother.get(card(id)), ["резервируются", sum(482_637), sum(100_000)], without: ["/consent"])
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: now)
-            let question = [sum(149_304), "8\u{a0}сентября"]
+            let question = [sum(149_304), "10\u{a0}сентября"]
             expect(try await mother.get(page), ["Ждёт ответа", card(id)] + question + ["№ 0512345678"], without: ["Ближайшие месяцы"])
             expect(try await mother.get("/journal/contracts"), question)
             expect(try await mother.get(card(id)), question + ["name=\"part\" value=\"1493.04\"", "Отказать", amount(36_717)])

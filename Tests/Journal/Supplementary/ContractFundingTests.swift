@@ -98,19 +98,19 @@ import Web
             let application = try await filed().text
             let own = try await mother.get("/journal/children/\(school.masha.text)/applications/\(application)")
             Palace.isWhole(own)
-            #expect(own.body.contains(sum(149_304)) && own.body.contains("4510 123456") && own.body.contains("6\u{a0}сентября"))
+            #expect(own.body.contains(sum(149_304)) && own.body.contains("4510 123456") && own.body.contains("8\u{a0}сентября"))
             #expect(try await head.get("/journal/applications").location == palace.desk)
             let desk = try await head.get(palace.desk)
             Palace.isWhole(desk)
             for text in [
-                "4702118635", "4510 123456", "ответить по 6\u{a0}сентября", "/ledger/schools/\(palace.id.text)/certificate-register",
+                "4702118635", "4510 123456", "ответить по 8\u{a0}сентября", "/ledger/schools/\(palace.id.text)/certificate-register",
             ] {
                 #expect(desk.body.contains(text), "\(text)")
             }
             #expect(!desk.body.contains("0512345678"), "what was typed is not the child's number")
             #expect(try await head.post("\(palace.desk)/\(application)/confirmation").location == "\(palace.desk)?done=inactive")
         }
-        try await on("2026-09-07") { [self] _, head in
+        try await on("2026-09-09") { [self] _, head in
             let desk = try await head.get(palace.desk)
             #expect(desk.body.contains("срок ответа истёк"))
         }
@@ -181,7 +181,7 @@ import Web
         }
     }
 
-    @Test("CE-7: a greater part waits seven days for the parent's yes to that very sum")
+    @Test("CE-7: a greater part waits seven working days for the parent's yes to that very sum")
     func consent() async throws {
         try await ledger.open()
         try await palace.activate()
@@ -189,10 +189,10 @@ import Web
         try await on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head)
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: september)
-            #expect(try await head.get(palace.desk).body.contains("по 8\u{a0}сентября"))
-            try await ledger.round(at: september + 7 * 86_400)
+            #expect(try await head.get(palace.desk).body.contains("по 10\u{a0}сентября"))
+            try await ledger.round(at: september + 9 * 86_400)
             #expect(try await contract(id).failure == nil)
-            try await ledger.round(at: september + 8 * 86_400)
+            try await ledger.round(at: september + 10 * 86_400)
             #expect(try await contract(id).failure == .unanswered)
             #expect(try await ledger.request(id).isWithdrawn)
             #expect(try await mother.post("\(card(id))/consent", ["part": "1493.04"]).location == "\(card(id))?done=changed")
@@ -320,6 +320,59 @@ import Web
             let none = "\(palace.book)?prolonged=0&full=0&\(group)"
             #expect(try await head.post(prolongation, ["contract": id.text]).location == none)
             #expect(try await head.get(none).body.contains("Новых продлений нет"))
+        }
+    }
+
+    @Test("SE-14, CE-7: the first page says that contracts end, and a prolongation waits for its yes beyond the holidays")
+    func yearsEnd() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await on("2026-09-01") { [self] mother, head in
+            _ = try await confirmed(mother, head, agreed: "1493.04")
+            try await ledger.reserveAll()
+            #expect(try await !head.get(palace.desk).body.contains("не продлено"))
+        }
+        try await on("2026-12-28") { [self] _, head in
+            let desk: Browser.Seen = try await head.get(palace.desk)
+            Palace.isWhole(desk)
+            for text in ["заканчиваются 31\u{a0}декабря, через 3", "Продлить 1", "\(palace.book)/prolongation"] {
+                #expect(desk.body.contains(text), "\(text)")
+            }
+        }
+        try await on("2027-01-11") { [self] _, head in
+            #expect(try await head.get(palace.desk).body.contains("Договоры закончились 31"))
+        }
+        let first: UUID = try await school.database.rows("select id from study_contract", as: UUID.self)[0]
+        let next: UUID = .derived(from: first, "prolonged")
+        try await on("2026-12-26") { [self] _, head in
+            #expect(try await head.post("\(palace.book)/prolongation").status == .seeOther)
+            #expect(try await !head.get(palace.desk).body.contains("не продлено"))
+        }
+        try await ledger.answer(try await ledger.request(next), .needsConsent, at: try Palace.noon("2026-12-26"))
+        try await ledger.round(at: try Palace.noon("2027-01-13"))
+        #expect(try await contract(next).failure == nil)
+        try await ledger.round(at: try Palace.noon("2027-01-14"))
+        #expect(try await contract(next).failure == .unanswered)
+    }
+
+    @Test("SE-01: an application takes name and birthday from the school, and says beside the group if the age is unfit")
+    func knownChild() async throws {
+        try await ledger.open()
+        let form: [String: String] = ["child": school.masha.text, "group": palace.group.text]
+        try await on("2026-09-01") { [self] mother, _ in
+            try await school.database.execute("delete from pupil_birthday")
+            let unknown: String = try await mother.get(palace.applying).body
+            #expect(unknown.contains("name=\"born\"") && !unknown.contains("name=\"name\""))
+            #expect(try await mother.post(palace.applying, form).body.contains("id=\"born-wrong\""))
+            try await school.database.execute(
+                "insert into pupil_birthday (person_id, born_on, version) values (\(school.masha), '2019-01-01', 1)")
+            let young: String = try await mother.post(palace.applying, form).body
+            #expect(young.contains("id=\"group-wrong\"") && young.contains("будет 7") && !young.contains("name=\"born\""))
+            try await school.database.execute("update pupil_birthday set born_on = '2013-10-03'")
+            #expect(try await mother.get(palace.applying).body.contains("октября 2013"))
+            #expect(try await mother.post(palace.applying, form).status == .seeOther)
+            let filed: [StudyApplication] = try await school.database.read { try StudyApplication.found("true", in: $0) }
+            #expect(filed.map(\.born.iso) == ["2013-10-03"] && filed.allSatisfy { $0.fullName.contains("Маша") })
         }
     }
 

@@ -63,7 +63,10 @@ import Testing
 
         /// Another morning.
         mutating func wake(on day: Day) {
-            if state == .waitsForParent, let askedOn, day == askedOn + 8 || day > ends { (state, hasFailed) = (.refused, true) }
+            if state == .waitsForParent, let askedOn {
+                let passed: Int = (askedOn..<day).dropFirst().count(where: \.isWorkingDay)
+                if passed >= 7 || day > ends { (state, hasFailed) = (.refused, true) }
+            }
             if state == .ending, let lastDay, day > lastDay { state = .terminated }
             if state == .awaiting, let prolongedOn, day == prolongedOn + 8 { state = .accepted }
             if state == .accepted, day >= starts { state = .active }

@@ -46,6 +46,7 @@ struct ApplicationDeskPage: Page {
     let organisations: LinkRow?
     let tabs: LinkRow
     let done: String?
+    let ending: EndingContracts?
     let rows: [Row]
     let hasRows: Bool
     let pager: Pager?
@@ -81,6 +82,8 @@ extension ApplicationDeskPage {
         let certificates: [UUID: CertificateCopy]
         let data: [UUID: SentData]
         let held: [StudyContract]
+        /// The last days of the contracts that wait to be prolonged.
+        let lastDays: [Day]
     }
 
     /// Returns the organisations whose applications the user decides; if some have programmes, only those.
@@ -103,11 +106,13 @@ extension ApplicationDeskPage {
             c.organisation_id = \(school) and c.waits_for is not null
                 and (c.closed_on is null or c.failure is not null and c.closed_on >= \(visit.today - remembered))
             """, in: tx)
+        let groups: [AppliedGroup] = try AppliedGroup.found("p.organisation_id = \(school)", in: tx)
         return Reading(
             school: record, organisations: try organisations(of: visit, in: tx), count: all.count, page: number, applications: shown,
-            groups: try AppliedGroup.found("p.organisation_id = \(school)", in: tx),
+            groups: groups,
             certificates: try CertificateCopy.of(shown.map(\.childID), in: tx), data: try SentData.of(shown, in: tx),
-            held: held.sorted { $0.madeAt > $1.madeAt })
+            held: held.sorted { $0.madeAt > $1.madeAt },
+            lastDays: try EndingContracts.lastDays(at: school, groups: groups, visit, in: tx))
     }
 
     private static func pager(_ read: Reading, _ visit: Visit) -> Pager? {
@@ -145,6 +150,7 @@ extension ApplicationDeskPage {
         organisations = others.count > 1 ? LinkRow(visit.tr("Organisations"), others) : nil
         tabs = OrganisationTabs.row(school, current: .applications, visit)
         done = ContractWords.done(visit)
+        ending = EndingContracts(lastDays: read.lastDays, at: school, visit)
         // The form of one application has nothing to do with the others.
         let rejected: UUID? = if visit.path.hasSuffix("/rejection") { try? visit.uuid("application") } else { nil }
         let known = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { $1 })

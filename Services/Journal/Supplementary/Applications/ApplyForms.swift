@@ -28,18 +28,24 @@ struct ApplyForms {
     func apply(_ visit: Visit) async throws -> Answer {
         let programme = try visit.uuid("programme")
         let reader = try await visit.formReader()
-        let (typed, name, born) = try reader.read(Self.number, GivenChild.inputs.name, GivenChild.inputs.born)
         try await database.transaction { [outbox] tx in
             let children = try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx)
             let groups = try AppliedGroup.found("p.id = \(programme)", in: tx).filter(\.isPublished)
             guard let child = children.first(where: { $0.id == reader[Self.inputs.child] && !$0.hasLeft }), !groups.isEmpty else {
                 throw Problem.notFound
             }
+            let known: ChildAtSchool = try ChildAtSchool(child, in: tx)
+            let given: GivenChild.Fields = GivenChild.inputs
+            let (typed, name, born) = try reader.read(
+                Self.number, known.fullName.map { given.name.or($0) } ?? given.name,
+                known.born.map { given.born.or($0) } ?? given.born)
             guard let group = groups.first(where: { $0.id == reader[Self.inputs.group] }) else {
                 throw FieldErrors(Self.inputs.group, visit.tr("Choose a group."))
             }
             let today = group.today(at: visit.now)
-            if let refusal = group.refusal(born: born, on: today) { throw Self.errors(refusal, group, visit) }
+            if let refusal = group.refusal(born: born, on: today) {
+                throw Self.errors(refusal, group, visit, asksBirthday: born != known.born)
+            }
             let contracts = try StudyContract.found(
                 "c.group_id = \(group.id) and c.person_id = \(child.id) and \(StudyContract.holdsUntil) >= \(group.firstDay(on: today))",
                 in: tx)
@@ -82,17 +88,20 @@ struct ApplyForms {
         return .seeOther(Routes.address("/journal/children/{child}/applications/{application}", child, id, query: ["done": done]))
     }
 
-    static func errors(_ refusal: AppliedGroup.Refusal, _ group: AppliedGroup, _ visit: Visit) -> FieldErrors {
+    /// - Parameter asksBirthday: whether the form has a field for it, beside which an unfit age is named.
+    static func errors(
+        _ refusal: AppliedGroup.Refusal, _ group: AppliedGroup, _ visit: Visit, asksBirthday: Bool = true
+    ) -> FieldErrors {
         switch refusal {
         case .closed: FieldErrors(Self.inputs.group, visit.tr("This group takes nobody at the moment."))
         case .over: FieldErrors(Self.inputs.group, visit.tr("The period of this group is over."))
         case .noTimes: FieldErrors(Self.inputs.group, visit.tr("This group has no timetable yet."))
         case .age(let age):
-            FieldErrors(
-                GivenChild.inputs.born,
-                visit.tr(
+            FieldErrors([
+                asksBirthday ? GivenChild.inputs.born.name : Self.inputs.group.name: visit.tr(
                     "The programme is for children of %@ to %@ years; on the first day of study the child will be %@.",
-                    group.ages.lowerBound, group.ages.upperBound, age))
+                    group.ages.lowerBound, group.ages.upperBound, age)
+            ])
         }
     }
 }

@@ -26,8 +26,10 @@ struct ApplyPage: Page {
     let hasGroup: Bool
     /// The fields for the child's certificate number, name and birthday.
     let fields: [Field]
-    /// The `fields` that the family fills in: the number is left out once the child has one.
+    /// The `fields` that the family fills in: what the register or the school knows is left out.
     let asked: [Field]
+    /// The name and birthday that go with the application as the school has them.
+    let known: [String]
     let number: String?
     /// The price quote for each group that a certificate pays for.
     let quotes: [QuoteBlock]
@@ -55,6 +57,7 @@ extension ApplyPage {
         let data: SentData?
         let isAtLimit: Bool
         let born: Day?
+        let atSchool: ChildAtSchool
         let mean: MeanRating?
     }
 
@@ -75,7 +78,8 @@ extension ApplyPage {
                 children: children, child: child, certificate: try CertificateProtection.of(child.id, in: tx), copy: copy,
                 data: try SentData.of(guardian: visit.viewer.personID, child: child.id, in: tx),
                 isAtLimit: try Self.isAtLimit(child.id, copy, groups, visit, in: tx),
-                born: try NavigatorChild.born(child.id, in: tx), mean: try MeanRating.of(programme, visit, in: tx))
+                born: try CertificateProtection.birthday(of: child.id, in: tx),
+                atSchool: try ChildAtSchool(child, in: tx), mean: try MeanRating.of(programme, visit, in: tx))
         }
         let first = read.groups[0]
         let chosen = form.sentOrLinked(inputs.group)
@@ -105,13 +109,16 @@ extension ApplyPage {
         group = open.isEmpty ? nil : form.field(inputs.group, chosen, among: open.map(choice), hint: hint)
         hasGroup = !open.isEmpty
         number = read.copy.number
-        let known: String? = read.copy.number ?? read.copy.requestedNumber
+        let typed: String? = read.copy.number ?? read.copy.requestedNumber
         fields = [
-            form.field(ApplyForms.number, known, hint: visit.tr("If the child has one. The keeper of the register checks it.")),
+            form.field(ApplyForms.number, typed, hint: visit.tr("If the child has one. The keeper of the register checks it.")),
             form.field(GivenChild.inputs.name, read.certificate?.fullName ?? read.child.name?.full),
-            form.field(GivenChild.inputs.born, read.certificate?.born ?? read.born),
+            form.field(GivenChild.inputs.born, read.born),
         ]
-        self.asked = number == nil || fields[0].wrong != nil ? fields : Array(fields.dropFirst())
+        let birthday: String? = read.atSchool.born.map { visit.format.date($0, thisYear: 0) }
+        let recorded: [String?] = [read.copy.number, read.atSchool.fullName, birthday]
+        self.asked = zip(fields, recorded).filter { $1 == nil || $0.wrong != nil }.map(\.0)
+        known = recorded.dropFirst().compactMap(\.self)
         quotes = open.compactMap { QuoteBlock($0, read.copy, visit) }
         agrees = quotes.contains { $0.agreed != nil }
         limit = read.isAtLimit ? ContractWords.text(.programmes, visit) : nil

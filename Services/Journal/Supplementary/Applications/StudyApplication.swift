@@ -14,9 +14,9 @@ struct StudyApplication: Sendable, Equatable {
 
     /// The maximum length of the reason for a refusal.
     static let maximumReasonLength = 300
-    /// How many days after the day of filing the organisation has to answer, the last one included.
+    /// How many working days after the day of filing the organisation has to answer, the last one included.
     /// Nothing happens automatically when they are over.
-    static let daysToAnswer = 5
+    static let workingDaysToAnswer: Int = 5
 
     let id: UUID
     let groupID: UUID
@@ -40,7 +40,9 @@ struct StudyApplication: Sendable, Equatable {
     let sharesData: Bool
 
     /// The last day on which the organisation answers in time.
-    func deadline(_ group: AppliedGroup) -> Day { group.today(at: filedAt) + Self.daysToAnswer }
+    func deadline(_ group: AppliedGroup) -> Day {
+        group.today(at: filedAt).adding(workingDays: Self.workingDaysToAnswer)
+    }
 
     /// Returns the applications that meet a condition, oldest first; `lock` locks them until the transaction ends.
     static func found(

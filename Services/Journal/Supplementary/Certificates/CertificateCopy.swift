@@ -19,7 +19,7 @@ struct CertificateCopy: Sendable, Equatable {
     /// The certificate's number; nil until the certificate is issued.
     var number: String? { account?.number ?? activatedNumber }
 
-    /// The number in the activation request that awaits the register keeper's decision.
+    /// The number in the activation request that awaits the register keeper's decision; empty if it names none.
     var requestedNumber: String? { sentNumber ?? account?.request?.number }
 
     /// Whether an organisation can enrol the child on a day (SE-01).

@@ -34,11 +34,13 @@ struct CertificateProtection: Sendable, Equatable {
         }
     }
 
-    /// The child's birthday, wherever the family has typed it: here, for the navigator, or in an application.
+    /// The child's birthday as the school has it, or else as the family has typed it: here, for the navigator, or in
+    /// an application.
     static func birthday(of child: UUID, in transaction: borrowing Transaction) throws -> Day? {
         let known = try transaction.record(
             """
             select coalesce(
+                (select born_on from pupil_birthday where person_id = \(child)),
                 (select born_on from child_certificate where person_id = \(child)),
                 (select born_on from navigator_child where child_id = \(child)),
                 (select born_on from study_application where person_id = \(child) order by filed_at desc limit 1)) as born_on

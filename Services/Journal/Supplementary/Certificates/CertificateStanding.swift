@@ -32,14 +32,19 @@ struct CertificateStanding: Encodable, Sendable, Equatable {
         } else if copy.isActive(on: today) {
             tag = .plain(visit.tr("activated"))
             if let lastDay, account?.lastDay?.year == today.year { words.append(visit.tr("Its last day is %@.", lastDay)) }
-            if let number = copy.requestedNumber { words.append(visit.tr("The keeper of the register is checking the number %@.", number)) }
+            if let number = copy.requestedNumber, !number.isEmpty {
+                words.append(visit.tr("The keeper of the register is checking the number %@.", number))
+            }
             if account?.claims.isEmpty == false || account?.isNumberShared == true {
                 words.append(visit.tr("The records disagree about its number, and the keeper will settle that. It works meanwhile."))
             }
         } else {
             if let number = copy.requestedNumber {
                 tag = .wait(visit.tr("waits for the keeper"))
-                words.append(visit.tr("The keeper of the register has your request for the number %@.", number))
+                words.append(
+                    number.isEmpty
+                        ? visit.tr("The keeper of the register has your request for a certificate.")
+                        : visit.tr("The keeper of the register has your request for the number %@.", number))
             } else if copy.number != nil {
                 tag = .wait(visit.tr("issued, not activated"))
             } else {

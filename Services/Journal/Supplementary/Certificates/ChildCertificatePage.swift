@@ -67,6 +67,8 @@ struct ChildCertificatePage: Page {
     let standing: CertificateStanding
     /// The form that sends a number to the register keeper; nil if no request is needed or the user may not decide.
     let request: Setting?
+    /// Whether that form also offers to ask for a certificate without a number.
+    let offersIssue: Bool
     let thisYear: CertificateYearBlock
     /// The note that an issued certificate has no nominal for this year yet.
     let noNominal: String?
@@ -144,7 +146,8 @@ extension ChildCertificatePage {
         isActive = copy.isActive(on: today)
         number = copy.number
         standing = CertificateStanding(copy, visit)
-        let typed = copy.requestedNumber ?? copy.number
+        let typed = copy.requestedNumber.flatMap { $0.isEmpty ? nil : $0 } ?? copy.number
+        offersIssue = copy.number == nil && copy.requestedNumber != ""
         let fullName = read.protection?.fullName ?? read.child.name?.full
         fields = GivenChild.fields(.init(certificate: typed, fullName: fullName, born: read.born), form)
         wrongFields = [form.errors[GivenChild.inputs.name]].compactMap(\.self)
@@ -204,8 +207,9 @@ extension ChildCertificatePage {
     private static func request(_ typed: String?, _ standing: CertificateStanding, child: UUID, _ form: FormRenderer) -> Setting? {
         let isWrong = form.errors[SettleCertificate.number] != nil
         guard standing.mayRequest || isWrong else { return nil }
+        let change: String = typed == nil ? form.visit.tr("Give a number") : form.visit.tr("Correct the number")
         return Setting(
-            value: standing.isRequested ? form.visit.tr("Correct the number") : form.visit.tr("A request to the keeper of the register"),
+            value: standing.isRequested ? change : form.visit.tr("A request to the keeper of the register"),
             action: Routes.address("/journal/children/{child}/certificate/request", child),
             inputs: [form.field(SettleCertificate.number, typed)], isOpen: isWrong || !standing.isRequested)
     }

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// A parent asks the keeper to activate a child's certificate (CE-3), and chooses its protection (SE-11).
+/// A parent asks the keeper for a child's certificate or its activation (CE-3), and chooses its protection (SE-11).
 struct SettleCertificate {
     struct Protection: Inputs {
         let presence = Input.choice("presence", of: PresenceCheck.allCases).explained(.tr("Choose one of the three."))
@@ -34,8 +34,9 @@ struct SettleCertificate {
 
     func request(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let number = try await visit.formReader().read(Self.number)
+        let typed: String? = try await visit.formReader().read(Self.number.optional)
         let waits = try await database.transaction { tx in
+            let number: String = try typed ?? CertificateCopy.of(child, in: tx).number ?? ""
             try Self.refuseSiblings(number, for: child, visit, in: tx)
             return try request(number, for: child, visit, in: tx)
         }

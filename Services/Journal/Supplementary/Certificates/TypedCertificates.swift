@@ -18,6 +18,7 @@ package enum TypedCertificates {
     private static let columns: SQL = "person_id, version, number, was_activated, born_on, typed_at"
 
     /// Asks the register keeper to activate a certificate, unless this number is active or requested already.
+    /// An empty number asks him to issue one.
     ///
     /// - Returns: whether a request with this number is now pending.
     static func request(

@@ -33,8 +33,8 @@ struct StudyTerm: Sendable, Equatable {
         case ledger, parent
     }
 
-    /// How many days after Ledger's answer the parent has to consent, the last one included.
-    static let daysToConsent = 7
+    /// How many working days after Ledger's answer the parent has to consent, the last one included.
+    static let workingDaysToConsent: Int = 7
     /// How many days after a prolongation the family has to object, the last one included (SE-17).
     static let daysToObject = 7
     /// How long before its last day, and after it, a contract is prolonged.

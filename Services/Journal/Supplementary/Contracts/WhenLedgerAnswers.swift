@@ -42,7 +42,7 @@ package enum WhenLedgerAnswers {
                 """)
             try EnrolChild.seat(contract.childID, in: group, from: contract.term.starts, in: tx)
         case .needsConsent where isLatest && wait == .ledger:
-            let until = min(today + StudyTerm.daysToConsent, contract.term.ends)
+            let until = min(today.adding(workingDays: StudyTerm.workingDaysToConsent), contract.term.ends)
             try tx.execute("update study_contract set waits_for = 'parent', consent_until = \(until) where id = \(contract.id)")
         case .refused where isLatest, .ended where isLatest:
             try CloseContract(contract.id, because: ContractFailure(answer.refusal)).run(on: today, at: now, in: tx)
