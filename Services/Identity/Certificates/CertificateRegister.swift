@@ -67,12 +67,12 @@ struct CertificateRegister: Sendable {
         """
     }
 
-    /// Returns a condition on ``pupils``: the child is under 18 and has no certificate, request or pending decision.
+    /// Returns a condition on ``pupils``: the child is under 18 and has no certificate, requested number or pending decision.
     ///
-    /// A family's request names its own number, so that child is skipped when a whole school gets certificates.
+    /// A child whose family's request names a number is skipped when a whole school gets certificates.
     static func lacksCertificate(on day: Day) -> SQL {
         """
-        (a.number is null and a.requested_number is null and d.is_answered is not false
+        (a.number is null and coalesce(a.requested_number, '') = '' and d.is_answered is not false
             and coalesce(p.birth_on > \(day)::date - interval '18 years', true))
         """
     }

@@ -25,6 +25,14 @@ extension CertificateSource {
     }
 }
 
+extension CertificateRequest {
+    func words(since day: String, _ visit: Visit) -> String {
+        number.isEmpty
+            ? visit.tr("Asks since %@ for a certificate, and has no number.", day)
+            : visit.tr("Asks since %@ for the number %@.", day, number)
+    }
+}
+
 extension CertificateRefusal {
     func words(_ visit: Visit) -> String {
         switch self {

@@ -74,8 +74,8 @@ struct RegisteredChildPage: Page {
         state = child.isAdult(on: visit.today) ? visit.tr("eighteen already") : child.state.words(visit)
         lastDay = child.number == nil ? nil : child.lastDay.map(date)
         request = child.request.map { request in
-            let asks = visit.tr("Asks since %@ for the number %@.", date(request.day), request.number)
-            guard let own = child.number, own != request.number else { return asks }
+            let asks = request.words(since: date(request.day), visit)
+            guard let own = child.number, own != request.number, !request.number.isEmpty else { return asks }
             return "\(asks) \(visit.tr("The child has another number, and activation keeps that one."))"
         }
         declined = child.declined.map { "\(date($0.day)): \($0.reason)" }

@@ -123,7 +123,11 @@ extension RequestsPage {
             case .issued: visit.tr("№ %@ is issued and not activated.", certificate.number ?? "")
             case .active: visit.tr("№ %@ is activated.", certificate.number ?? "")
             }
-        let request = certificate.request.map { visit.tr("On %@ the family asked to activate № %@.", visit.date($0.day), $0.number) }
+        let request = certificate.request.map {
+            $0.number.isEmpty
+                ? visit.tr("On %@ the family asked for a certificate. It has no number.", visit.date($0.day))
+                : visit.tr("On %@ the family asked to activate № %@.", visit.date($0.day), $0.number)
+        }
         let number = certificate.number ?? certificate.request?.number
         let shared = certificate.isNumberShared ? visit.tr("Another child has the same number.") : nil
         return Row(

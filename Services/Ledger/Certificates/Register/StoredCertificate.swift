@@ -12,7 +12,7 @@ struct StoredCertificate: Sendable, Equatable {
     private(set) var state: CertificateState
     var lastDay: Day?
     private(set) var activatedOn: Day?
-    /// The number in the pending request; nil without one.
+    /// The number in the pending request; empty if the family has none, nil without a request.
     var requestedNumber: String?
     var requestedLastDay: Day?
     /// When the latest request was made; stays after its answer.

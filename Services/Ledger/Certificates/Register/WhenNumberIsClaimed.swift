@@ -22,7 +22,8 @@ enum WhenNumberIsClaimed {
         let former = try StoredCertificate.locked(typed.personID, in: transaction)
         guard !former.isErased else { return }
         var stored = former
-        let isNew = try stored.note(typed.number, from: typed.wasActivated ? .journal : .request, at: now, in: transaction)
+        let source: CertificateSource = typed.wasActivated ? .journal : .request
+        let isNew: Bool = try !typed.number.isEmpty && stored.note(typed.number, from: source, at: now, in: transaction)
         if typed.wasActivated {
             guard isNew else { return }
             stored.take(typed.number, from: .journal)
@@ -35,8 +36,8 @@ enum WhenNumberIsClaimed {
             stored.declined = nil
         }
         let today = (try CertificatePlace.of(typed.personID, in: transaction)?.zone ?? .moscow).day(of: now)
-        // Nothing is asked by the number of a certificate that is active.
-        if stored.state == .active, stored.requestedNumber == stored.number, stored.lastDay ?? today >= today {
+        // Nothing is asked by the number of a certificate that is active, or without a number.
+        if stored.state == .active, [stored.number, ""].contains(stored.requestedNumber), stored.lastDay ?? today >= today {
             (stored.requestedNumber, stored.requestedLastDay) = (nil, nil)
         }
         try stored.save(was: former, in: transaction, outbox, at: now)
