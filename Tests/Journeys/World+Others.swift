@@ -36,6 +36,7 @@ extension World {
             let compensation: CompensationChanged = CompensationChanged(
                 compensationID: .v7(), version: 1, schoolID: world.school, personID: world.child,
                 month: Month(of: today).previous.first, amount: Money(kopecks: 16_804))
+            let remittance: UUID = .v7()
             let contract = FundingRequested(
                 contractID: .v7(), version: 1, personID: world.child, organisationID: organisation, programme: "Шахматы", direction: "sport",
                 wholePrice: Money(kopecks: 10_000), hours: 1, groupFrom: today, groupUntil: today, from: today, until: today,
@@ -65,6 +66,13 @@ extension World {
                 try KnownCompensation.remember(compensation, version: 1, in: tx)
                 try grant.run(in: tx, at: now)
                 try WhenFundingIsAsked(request: contract, version: 1).react(in: tx, outbox, at: now)
+                try tx.execute(
+                    """
+                    insert into register_payment (id, register_id, organisation_id, month, amount, is_advance, paid_on,
+                        number, reason, made_by, made_at)
+                    values (\(remittance), \(world.school), \(organisation), \(today - (today.day - 1)), 100, true,
+                        \(today), 1, '', \(colleague), \(now))
+                    """)
                 try OfferService(
                     id: service, school: world.school, provider: "Школа", title: "Кружок", about: "",
                     terms: .init(rhythm: .visit, from: today - 30, until: nil), price: Money(kopecks: 10_000), places: nil,
@@ -84,7 +92,7 @@ extension World {
                 [
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
                     "subscription": subscription, "payment": payment, "list": list, "receipt": receipt, "organisation": organisation,
-                    "order": order, "payout": compensation.compensationID,
+                    "order": order, "payout": compensation.compensationID, "remittance": remittance,
                 ]
             }
         }

@@ -49,6 +49,7 @@ struct AskRefund {
                 where k.id = \(chargeID) and k.account_id = \(accountID) and k.state = 'posted'
                 """, as: Money.self, UUID.self)
         else { throw RefundRefused.noCharge }
+        guard try !transaction.isOfContract(charge: chargeID) else { throw RefundRefused.ofContract }
         let standing = try StandingCharge.all(lines.isEmpty ? [] : [chargeID], in: transaction).first
         let named = try standing?.refunded(amount, of: lines)
         let amount = named?.map(\.amount).total ?? amount ?? .zero

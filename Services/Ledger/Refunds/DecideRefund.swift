@@ -38,6 +38,7 @@ struct DecideRefund {
                 """)
             return
         }
+        guard try !transaction.isOfContract(charge: request.chargeID) else { throw RefundRefused.ofContract }
         try post(request, accountID, in: transaction, outbox, at: now)
     }
 

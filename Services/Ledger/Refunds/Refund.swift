@@ -55,6 +55,8 @@ enum RefundRefused: Error, Equatable {
     case repeatedWithOtherContents
     /// Another movement has its id: it can be refused only.
     case idTaken
+    /// The charge is the parents' part of a contract, which only its organisation gives back (CE-10).
+    case ofContract
     case noRequest
     /// Whoever asked cannot decide (AC-12: two people take part).
     case ownRequest

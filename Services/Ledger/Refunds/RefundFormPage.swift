@@ -181,6 +181,8 @@ extension RefundFormPage {
             )
         }
         guard let charge, let account else { throw Problem.notFound }
+        let isOfContract: Bool =
+            try await charge.purchase == .service ? database.read { try $0.isOfContract(charge: chargeID) } : false
         let left = charge.isPosted ? charge.amount - charge.refunded : .zero
         let seesMoney = powers.may(.seeMoney, child)
         // Whoever is here without seeing the money is the cashier, who has sold it.
@@ -211,7 +213,8 @@ extension RefundFormPage {
                 ? form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left)))
                 : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave it empty to give back all that is ticked.")),
             reason: form.field(RefundInputs.reason),
-            wrong: wrong["id"] ?? wrong[RefundInputs.lines], isOpen: left > .zero && !requests.contains { $0.state == .asked },
+            wrong: isOfContract ? visit.whoReturnsParentsPart : wrong["id"] ?? wrong[RefundInputs.lines],
+            isOpen: !isOfContract && left > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney
                 ? Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(charge.id.text)") : "/ledger/refunds")
@@ -219,6 +222,10 @@ extension RefundFormPage {
 }
 
 extension Visit {
+    fileprivate var whoReturnsParentsPart: String {
+        tr("This is the parents' part of a contract. Only the organisation gives it back, for what it has not delivered.")
+    }
+
     /// A meal with the number of its portions; for nil, the buffet's goods.
     func name(ofLine portions: SoldPortions?) -> String {
         guard let portions else { return tr("goods of the buffet") }
@@ -326,6 +333,7 @@ struct RefundForm {
         case .idTaken:
             FieldErrors(["id": visit.tr("Its number belongs to another movement. Refuse it and have it asked for once more; nothing was given back.")])
         case .ownRequest: FieldErrors(["answer": visit.tr("You asked for it yourself: somebody else must decide.")])
+        case .ofContract: FieldErrors(["id": visit.whoReturnsParentsPart])
         }
     }
 }

@@ -22,6 +22,11 @@ struct AccountantsQueues {
         lines += try payments(in: tx)
 
         // Certificates.
+        lines.append(
+            WaitingLine(
+                title: visit.tr("Registers of certificates to close or pay"),
+                count: try WaitingRegister.all(of: school, on: visit.today, in: tx).count,
+                address: Routes.address("/ledger/schools/{school}/certificate-money", school)))
 
         return lines
     }

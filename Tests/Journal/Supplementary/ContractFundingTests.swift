@@ -340,13 +340,15 @@ import Web
             }
         }
         try await on("2027-01-11") { [self] _, head in
-            #expect(try await head.get(palace.desk).body.contains("Договоры закончились 31"))
+            let desk: String = try await head.get(palace.desk).body
+            #expect(desk.contains("Договоры закончились 31"))
         }
         let first: UUID = try await school.database.rows("select id from study_contract", as: UUID.self)[0]
         let next: UUID = .derived(from: first, "prolonged")
         try await on("2026-12-26") { [self] _, head in
             #expect(try await head.post("\(palace.book)/prolongation").status == .seeOther)
-            #expect(try await !head.get(palace.desk).body.contains("не продлено"))
+            let desk: String = try await head.get(palace.desk).body
+            #expect(!desk.contains("не продлено"))
         }
         try await ledger.answer(try await ledger.request(next), .needsConsent, at: try Palace.noon("2026-12-26"))
         try await ledger.round(at: try Palace.noon("2027-01-13"))

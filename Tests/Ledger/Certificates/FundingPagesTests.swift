@@ -144,6 +144,27 @@ import Testing
             #expect(
                 try await Self.whole("/ledger/schools/\(school.school.text)/certificate-money", by: accountant).contains("«Город Энск»"))
 
+            // Neither family nor school refunds it: the organisation would lose it with no debt shown.
+            let charge: UUID = try await school.database.rows(
+                "select charge_id from service_due where period = '2026-10'", as: UUID.self)[0]
+            let refund: String = "\(ofMasha)/charges/\(charge.text)/refund"
+            let explained: String = try await Self.whole(refund, by: mother)
+            #expect(!page.contains(refund) && explained.contains("только организация"))
+            #expect(!explained.contains("name=\"amount\""))
+            let asked: Browser.Seen = try await mother.post(refund, ["amount": "10", "reason": "Болел"])
+            #expect(asked.status == .unprocessableContent && asked.body.contains("только организация"))
+            let earlier: UUID = .v7()
+            try await school.database.execute(
+                """
+                insert into refund_request (id, charge_id, account_id, school_id, amount, reason, asked_by, asked_at)
+                values (\(earlier), \(charge), \(Account.id(of: school.masha)), \(school.school), 1000, 'Болел',
+                    \(UUID.v7()), now())
+                """)
+            let confirmation: DecideRefund = DecideRefund(id: earlier, child: school.masha, refusal: nil, by: .v7())
+            await #expect(throws: RefundRefused.ofContract) {
+                try await school.database.transaction { try confirmation.run(in: $0, town.outbox, at: Date()) }
+            }
+
             let half = UndeliveredShare(month: TownOfTests.day("2026-10-01"), percent: 50)
             try await town.hear(contract.changed { $0.undelivered = [half] }, on: "2026-11-10")
             let statement = try await Self.whole("\(ofMasha)/statement", by: mother)
@@ -178,7 +199,7 @@ import Testing
     @Test(
         "CE-11: the advance is requested from the second working day, the rest is paid by the 10th of the next month",
         arguments: [
-            ("2026-10", "2026-10-02", "2026-11-10"), ("2026-11", "2026-11-03", "2026-12-10"), ("2026-12", "2026-12-02", "2027-01-10"),
+            ("2026-10", "2026-10-02", "2026-11-10"), ("2026-11", "2026-11-03", "2026-12-10"), ("2026-12", "2026-12-02", "2027-01-11"),
             ("2027-01", "2027-01-12", "2027-02-10"), ("2027-05", "2027-05-05", "2027-06-10"), ("2025-11", "2025-11-05", "2025-12-10"),
         ])
     func days(_ iso: String, _ advance: String, _ payment: String) throws {

@@ -112,7 +112,8 @@ struct TownOfTests: Sendable {
 
     func register(of organisation: UUID, _ month: String) async throws -> [MonthlyRegister.Line] {
         try await database.read {
-            try MonthlyRegister(of: organisation, paidBy: municipality, month: Month(of: Self.day(month + "-01")), in: $0).lines
+            let account: RegisterAccount = try .of(RegisterParties(payer: municipality, organisation: organisation), in: $0)
+            return try MonthlyRegister(of: account, month: Month(of: Self.day(month + "-01")), in: $0).lines
         }
     }
 

@@ -1,8 +1,9 @@
 import Directory
+import HTTPTypes
 import Postgres
 import Web
 
-/// The routes of the reports on certificate money, for payers and for the organisations paid (CE-11, CE-13).
+/// The routes of certificate money: reports for payers and organisations, and the payer's forms (CE-11, CE-13).
 struct FundingRoutes {
     let database: Database
 
@@ -34,5 +35,42 @@ struct FundingRoutes {
         ) {
             try await MonthlyRegisterPage.sheet(.organisation, for: $0, database)
         }
+        addPayments(to: &book)
+    }
+
+    private func addPayments(to book: inout RouteBook) {
+        let database: Database = database
+        let school: RouteSubject = .school(parameter: "school")
+        let month: Input<Month> = FundingReports.month
+        let forms: RegisterForms = RegisterForms(database: database)
+        let register: String = "/ledger/schools/{school}/certificate-registers/{organisation}"
+        let again = { @Sendable (visit: Visit, errors: FieldErrors) in
+            try await MonthlyRegisterPage(.payer, for: visit, database, errors: errors)
+        }
+        book.form("\(register)/closing", .payCertificates, about: school, inputs: RegisterForms.seen, again: again) {
+            try await forms.close($0)
+        }
+        book.form(
+            "\(register)/corrections", .payCertificates, about: school, inputs: CorrectionPreview.inputs, again: again
+        ) { try await forms.correct($0) }
+        book.form("\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment, again: again) {
+            try await forms.pay($0)
+        }
+        book.form(
+            "\(register)/payments/{remittance}/reversal", .payCertificates, about: school,
+            inputs: RegisterForms.whyReversed, again: again
+        ) { try await forms.reverse($0) }
+        book.file("\(register)/payments/{remittance}/order.txt", .payCertificates, about: school, holding: .noNames) {
+            try await forms.order($0)
+        }
+        book.page(
+            "\(register)/details", .payCertificates, about: school, inputs: RegisterForms.side.and(month).and(Input.saved)
+        ) { try await RegisterDetailsPage(for: $0, database) }
+        book.form(
+            "\(register)/details", .payCertificates, about: school,
+            inputs: RegisterForms.side.and(RegisterForms.details),
+            again: { try await RegisterDetailsPage(for: $0, database, errors: $1) }
+        ) { try await forms.saveDetails($0) }
+        book.askAgain(before: .post, "\(register)/details", "\(register)/payments")
     }
 }

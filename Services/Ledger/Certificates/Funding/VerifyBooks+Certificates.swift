@@ -66,5 +66,19 @@ extension VerifyBooks {
                     not between coalesce(d.kept, 0) and coalesce(d.amount, 0)
                 order by m.contract_id, m.month limit 1
                 """),
+        Claim(
+            text: "a closed monthly register is the sum of its lines and of the corrections that stand in it",
+            firstBreach: """
+                select format('register %s, organisation %s, month %s', r.register_id, r.organisation_id, r.month)
+                from closed_register r
+                where r.total <> (
+                    select coalesce(sum(l.amount), 0) from closed_register_line l
+                    where (l.register_id, l.organisation_id, l.month) = (r.register_id, r.organisation_id, r.month)
+                ) + (
+                    select coalesce(sum(c.amount), 0) from correction c join funding f on f.contract_id = c.about_id
+                    where c.subject = 'certificate'
+                        and (c.school_id, f.organisation_id, c.month) = (r.register_id, r.organisation_id, r.month))
+                order by r.register_id, r.organisation_id, r.month limit 1
+                """),
     ]
 }

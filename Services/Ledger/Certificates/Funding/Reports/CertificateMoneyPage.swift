@@ -31,6 +31,13 @@ struct CertificateMoneyPage: Page {
         let usedText: String
     }
 
+    /// A monthly register that waits for the reader.
+    struct Waiting: Encodable, Sendable, Equatable {
+        let title: String
+        let step: String
+        let path: String
+    }
+
     static let template = "funding/totals"
     let title: String
     let section = "certificate-money"
@@ -39,6 +46,9 @@ struct CertificateMoneyPage: Page {
     let registers: LinkRow?
     /// A notice of who keeps the certificates of a school that is no register, or of why nothing can be reserved.
     let notice: String?
+    /// The number of steps that wait for the reader; `waiting` has the oldest of them.
+    let waitingCount: Int
+    let waiting: [Waiting]
     let year: Int
     let years: Pager
     let cap: Cap?
@@ -57,6 +67,8 @@ struct CertificateMoneyPage: Page {
 }
 
 extension CertificateMoneyPage {
+    private static let mostWaiting: Int = 8
+
     private struct Reading: Sendable {
         let school: SchoolRecord
         let registers: [SchoolRecord]
@@ -68,6 +80,7 @@ extension CertificateMoneyPage {
         let organisations: [(id: UUID, reserved: Money, paid: Money)]
         let names: [UUID: String]
         let isPaidItself: Bool
+        let waiting: [WaitingRegister]
 
         init(_ visit: Visit, in transaction: borrowing Transaction) throws {
             guard let school = try Directory.school(visit.uuid("school"), in: transaction) else { throw Problem.notFound }
@@ -83,7 +96,10 @@ extension CertificateMoneyPage {
             months = try Self.sums(by: "month", of: school.id, first...last, as: Day.self, in: transaction)
             organisations = try Self.sums(
                 by: "organisation_id", of: school.id, (month?.first ?? first)...(month?.first ?? last), as: UUID.self, in: transaction)
-            names = try FundingReports.names(of: organisations.map(\.id) + [school.registerID], in: transaction)
+            let mayPay: Bool = try FundingReports.mayPay(at: school.id, visit, in: transaction)
+            waiting = try mayPay ? WaitingRegister.all(of: school.id, on: today, in: transaction) : []
+            let named: [UUID] = organisations.map(\.id) + waiting.map(\.parties.organisation) + [school.registerID]
+            names = try FundingReports.names(of: Array(Set(named)), in: transaction)
             isPaidItself =
                 try Directory.places(of: visit.viewer, .seeOwnCertificateRegister, in: transaction).contains { $0.schoolID == school.id }
                 && transaction.first("select true from funding_month where organisation_id = \(school.id) limit 1", as: Bool.self) != nil
@@ -119,6 +135,12 @@ extension CertificateMoneyPage {
         }
         registers = links.count > 1 ? LinkRow(visit.tr("Payer"), links) : nil
         notice = Self.notice(read, visit)
+        waitingCount = read.waiting.count
+        waiting = read.waiting.prefix(Self.mostWaiting).map {
+            Waiting(
+                title: "\(read.names[$0.parties.organisation] ?? ""), \(visit.monthName($0.month))",
+                step: $0.words(visit), path: $0.parties.address(of: $0.month))
+        }
         year = shown
         years = Pager(
             visit.tr("Financial year"), "\(shown)", before: shown > 2000 ? address(year: shown - 1) : nil, visit.tr("Earlier"),

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -20,6 +21,11 @@ enum FundingReports {
             visit.tr("Pages"), visit.tr("Page %@ of %@", number, count), before: number > 1 ? address(number - 1) : nil,
             visit.tr("Previous page"), after: number < count ? address(number + 1) : nil, visit.tr("Next page"))
         return (Array(rows.dropFirst((number - 1) * rowsOfPage).prefix(rowsOfPage)), count > 1 ? pager : nil)
+    }
+
+    /// Whether the reader closes and pays the monthly registers of a payer.
+    static func mayPay(at payer: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> Bool {
+        try Directory.places(of: visit.viewer, .payCertificates, in: transaction).contains { $0.schoolID == payer }
     }
 
     /// Returns the names of organisations and registers by ID, also of closed ones.

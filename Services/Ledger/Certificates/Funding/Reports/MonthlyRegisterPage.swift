@@ -44,8 +44,12 @@ struct MonthlyRegisterPage: Page {
         let sumText: String
         let advance: Money
         let advanceText: String
+        /// What the register asks for beyond the advance, with its corrections.
         let due: Money
         let dueText: String
+        /// The corrections of earlier months; nil without any.
+        let correctedText: String?
+        let standing: RegisterStanding
     }
 
     static let template = "funding/register"
@@ -59,6 +63,8 @@ struct MonthlyRegisterPage: Page {
     let advanceDayText: String
     let paymentDay: Day
     let paymentDayText: String
+    /// Why the form that was sent has changed nothing.
+    let refusal: String?
     let totals: [Total]
     /// The parents' totals; shown only to the organisation, and only where parents pay.
     let parents: Parents?
@@ -82,32 +88,49 @@ extension MonthlyRegisterPage {
         let organisation: UUID
         let month: Month
         let thisMonth: Month
-        let lines: [MonthlyRegister.Line]
+        /// The payers that have something to show for the month, by name.
+        let payers: [(name: String, read: RegisterStanding.Reading)]
+        /// The names of the organisation and its payers; a closed register keeps those of its closing.
         let names: [UUID: String]
         let parents: [UUID: ParentsPayment]
 
-        var payers: [(name: String, lines: [MonthlyRegister.Line])] {
-            Dictionary(grouping: lines, by: \.registerID).map { (names[$0.key] ?? "", $0.value) }.sorted { $0.0 < $1.0 }
-        }
+        var registers: [MonthlyRegister] { payers.map(\.read.register) }
+        var lines: [MonthlyRegister.Line] { registers.flatMap(\.lines) }
 
         init(_ reader: Reader, _ visit: Visit, in transaction: borrowing Transaction) throws {
             school = try visit.uuid("school")
             organisation = reader == .payer ? try visit.uuid("organisation") : school
-            if reader == .payer {
-                let paid = try transaction.first(
-                    "select true from funding_month where organisation_id = \(organisation) and register_id = \(school) limit 1",
-                    as: Bool.self)
-                guard paid != nil else { throw Problem.notFound }
-            }
-            thisMonth = Month(of: try Directory.zone(of: school, in: transaction).day(of: visit.now))
+            let registers: [UUID] =
+                try reader == .payer
+                ? [RegisterParties.named(by: visit, in: transaction).payer]
+                : transaction.rows(
+                    "select distinct register_id from funding_month where organisation_id = \(organisation)",
+                    as: UUID.self)
+            let today: Day = try Directory.zone(of: school, in: transaction).day(of: visit.now)
+            thisMonth = Month(of: today)
             month = visit.query(FundingReports.month) ?? thisMonth
-            lines = try MonthlyRegister(of: organisation, paidBy: reader == .payer ? school : nil, month: month, in: transaction).lines
-            names = try FundingReports.names(of: [organisation] + Set(lines.map(\.registerID)), in: transaction)
+            let mayPay: Bool = try reader == .payer && FundingReports.mayPay(at: school, visit, in: transaction)
+            var known: [UUID: String] = try FundingReports.names(of: [organisation] + registers, in: transaction)
+            var found: [(name: String, read: RegisterStanding.Reading)] = []
+            for payer in registers {
+                let read: RegisterStanding.Reading = try .init(
+                    RegisterParties(payer: payer, organisation: organisation), month: month, mayPay: mayPay,
+                    today: today, in: transaction)
+                guard !read.register.isEmpty || !read.differences.isEmpty else { continue }
+                if let closed = read.closed {
+                    known[payer] = closed.payer
+                    known[organisation] = closed.organisation
+                }
+                found.append((known[payer] ?? "", read))
+            }
+            payers = found.sorted { $0.name < $1.name }
+            names = known
             parents = try reader == .organisation ? ParentsPayment.of(organisation: organisation, in: month, transaction) : [:]
         }
     }
 
-    init(_ reader: Reader, for visit: Visit, _ database: Database) async throws {
+    init(_ reader: Reader, for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { try Reading(reader, visit, in: $0) }
         let school = read.school
         let shown = read.month
@@ -128,12 +151,16 @@ extension MonthlyRegisterPage {
             after: shown < read.thisMonth ? address(shown.next) : nil, visit.tr("Later"))
         (advanceDay, paymentDay) = (MonthlyRegister.advanceDay(of: shown), MonthlyRegister.paymentDay(of: shown))
         (advanceDayText, paymentDayText) = (visit.date(advanceDay), visit.date(paymentDay))
-        totals = payers.map { name, lines in
-            let sum = lines.map(\.sum).total
-            let advance = lines.map(\.advance).total
+        refusal = form.errors["form"]
+        totals = payers.map { name, one in
+            let register: MonthlyRegister = one.register
+            let due: Money = register.total - register.advance
             return Total(
-                payer: name, contracts: lines.count, sum: sum, sumText: visit.money(sum), advance: advance,
-                advanceText: visit.money(advance), due: sum - advance, dueText: visit.money(sum - advance))
+                payer: name, contracts: register.lines.count, sum: register.sum, sumText: visit.money(register.sum),
+                advance: register.advance, advanceText: visit.money(register.advance), due: due,
+                dueText: visit.money(due),
+                correctedText: register.corrections.isEmpty ? nil : visit.money(register.corrected),
+                standing: RegisterStanding(one, form))
         }
         let paid = read.parents.values.map(\.paid).total
         let owed = read.parents.values.map(\.owed).total
@@ -180,14 +207,26 @@ extension MonthlyRegisterPage {
                 .text(line.certificate), .number(line.delivered), .money(line.sum), .money(line.advance), .money(line.due),
             ])
         }
+        let corrections: [TableRow] = read.payers.flatMap { name, one in
+            one.register.corrections.map { correction in
+                let month: String = correction.month.iso
+                let what: String = visit.tr("%@. Correction of %@: %@", correction.programme, month, correction.reason)
+                return TableRow([
+                    .text(name), .text(correction.contractID.text), .empty, .text(what), .text(correction.certificate),
+                    .empty, .money(correction.amount), .money(.zero), .money(correction.amount),
+                ])
+            }
+        }
+        let total: Money = read.registers.map(\.total).total
+        let advance: Money = read.registers.map(\.advance).total
         let table = Spreadsheet(
             name: title, heading: "\(title) \(read.month.iso). \(read.names[read.organisation] ?? "")",
             facts: [
                 (visit.tr("The advance is requested from"), .day(MonthlyRegister.advanceDay(of: read.month))),
                 (visit.tr("The rest is paid by"), .day(MonthlyRegister.paymentDay(of: read.month))),
-                (visit.tr("Sum, ₽"), .money(read.lines.map(\.sum).total)),
-                (visit.tr("Advance, ₽"), .money(read.lines.map(\.advance).total)),
-                (visit.tr("Left to pay, ₽"), .money(read.lines.map(\.due).total)),
+                (visit.tr("Sum, ₽"), .money(total)),
+                (visit.tr("Advance, ₽"), .money(advance)),
+                (visit.tr("Left to pay, ₽"), .money(total - advance)),
             ],
             table: DataTable(
                 columns: [
@@ -197,7 +236,7 @@ extension MonthlyRegisterPage {
                     .init(visit.tr("Share delivered, per cent"), .figure, width: 12),
                     .init(visit.tr("Sum, ₽"), .figure, width: 13), .init(visit.tr("Advance, ₽"), .figure, width: 13),
                     .init(visit.tr("Left to pay, ₽"), .figure, width: 13),
-                ], rows: rows))
+                ], rows: rows + corrections))
         return .bytes(try table.xlsx(), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"certificate-register-\(read.month.iso).xlsx\"")
     }

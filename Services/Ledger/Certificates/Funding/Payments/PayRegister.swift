@@ -1,0 +1,67 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// Records a payment for a monthly register, or the return of an overpayment, once however often it is asked.
+struct PayRegister: Sendable {
+    let id: UUID
+    let parties: RegisterParties
+    let month: Month
+    /// Below zero for what the organisation has returned.
+    let amount: Money
+    let paidOn: Day
+    let number: Int
+    let by: UUID
+
+    /// - Throws: ``RegisterRefused``.
+    func run(in transaction: borrowing Transaction, on today: Day, at now: Date) throws {
+        try parties.lock(in: transaction)
+        let account: RegisterAccount = try .of(parties, in: transaction)
+        if let known = account.payments.first(where: { $0.id == id }) {
+            guard known.month == month, known.amount == amount, known.paidOn == paidOn, known.number == number else {
+                throw RegisterRefused.differs
+            }
+            return
+        }
+        let isTaken: Bool = account.payments.contains {
+            $0.reversal == nil && $0.number == number && $0.paidOn == paidOn && ($0.amount < .zero) == (amount < .zero)
+        }
+        guard !isTaken else { throw RegisterRefused.numberTaken }
+        let register: MonthlyRegister = try .init(of: account, month: month, in: transaction)
+        let payable: Money = account.payable(of: register, on: today)
+        let most: Money = max(amount < .zero ? -payable : payable, .zero)
+        guard amount != .zero, amount.absolute <= most else { throw RegisterRefused.beyond(most) }
+        try transaction.execute(
+            """
+            insert into register_payment
+                (id, register_id, organisation_id, month, amount, is_advance, paid_on, number, reason, made_by, made_at)
+            values (\(id), \(parties.payer), \(parties.organisation), \(month.first), \(amount),
+                \(!account.isClosed(month)), \(paidOn), \(number), '', \(by), \(now))
+            """)
+    }
+}
+
+/// Cancels a payment that is wrong, or that the bank did not make, by an opposite one of today.
+struct ReverseRegisterPayment: Sendable {
+    let payment: UUID
+    let parties: RegisterParties
+    let reason: String
+    let by: UUID
+
+    /// Returns the payment's month; nil if these parties have no such payment. A reversed one stays as it is.
+    func run(in transaction: borrowing Transaction, on today: Day, at now: Date) throws -> Month? {
+        try parties.lock(in: transaction)
+        let account: RegisterAccount = try .of(parties, in: transaction)
+        guard let wrong = account.payments.first(where: { $0.id == payment }) else { return nil }
+        try transaction.execute(
+            """
+            insert into register_payment (id, register_id, organisation_id, month, amount, is_advance, paid_on, number,
+                reverses, reason, made_by, made_at)
+            values (\(UUID.derived(from: payment, "reversal")), \(parties.payer), \(parties.organisation),
+                \(wrong.month.first), \(-wrong.amount), \(wrong.isAdvance), \(today), \(wrong.number), \(payment),
+                \(reason), \(by), \(now))
+            on conflict do nothing
+            """)
+        return wrong.month
+    }
+}
