@@ -78,6 +78,17 @@ import Testing
         }
     }
 
+    @Test("CE-2: a request without a number waits on the keeper's desk, and says so")
+    func withoutNumber() async throws {
+        try await story { keeper, registers, _ in
+            try await school.hearCertificate(of: "P3", request: "")
+            let desk: String = try await keeper.get(registers.desk).body
+            let child: String = try await keeper.get(try await registers.page("P3")).body
+            #expect(desk.contains("Запросы семей: 1") && desk.contains("нужно выдать сертификат"))
+            #expect(child.contains("нужно выдать сертификат") && child.contains("/activation"))
+        }
+    }
+
     @Test("CE-2: a request is declined with a reason, and numbers that disagree are shown with their sources and settled")
     func declineAndSettlement() async throws {
         try await story { keeper, registers, _ in

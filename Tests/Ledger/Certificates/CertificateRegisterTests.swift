@@ -72,6 +72,18 @@ import Testing
         #expect(try await school.database.rows("select distinct number from certificate_claim", as: String.self).count == 2)
     }
 
+    @Test("CE-2, CE-3: a request without a number claims none, and the keeper's activation makes one")
+    func withoutNumber() async throws {
+        try await school.open()
+        try await register.type("", for: school.masha)
+        let asked: CertificateAccountChanged = try #require(try await register.told(school.masha))
+        #expect(asked.state == .notIssued && asked.request?.number == "" && asked.claims.isEmpty)
+        #expect(try await register.decide(.activate, school.masha) == nil)
+        try await register.type("", for: school.masha, after: 5)
+        let told: CertificateAccountChanged = try #require(try await register.told(school.masha))
+        #expect(told.isActive(on: school.today) && told.number?.count == 10 && told.request == nil)
+    }
+
     @Test("CE-2: a command is checked against register, number and age, and counts once")
     func commands() async throws {
         try await school.open()
