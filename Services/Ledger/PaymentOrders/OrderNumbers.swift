@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 
 extension Transaction {
-    /// Proposes the number of a school's next payment order: one row of numbers a year, for supplier and families.
+    /// Proposes the number of a school's next payment order: one row of numbers a year, whoever is paid.
     func nextOrderNumber(of school: UUID, on today: Day) throws -> Int {
         let last: Int? = try first(
             """
@@ -32,6 +32,8 @@ extension Transaction {
             not exists (select from supplier_payment r where r.reverses = p.id) as stands
         from supplier_payment p where p.school_id = \(school) and p.reverses is null
         union all select id, number, day, true from payout_order where school_id = \(school)
+        union all select p.id, p.number, p.paid_on, not exists (select from register_payment r where r.reverses = p.id)
+        from register_payment p where p.register_id = \(school) and p.reverses is null and p.amount > 0
         """
     }
 }

@@ -23,10 +23,10 @@ struct PayRegister: Sendable {
             }
             return
         }
-        let isTaken: Bool = account.payments.contains {
-            $0.reversal == nil && $0.number == number && $0.paidOn == paidOn && ($0.amount < .zero) == (amount < .zero)
+        // A return has the organisation's own number.
+        if amount > .zero, try transaction.isOrderNumberTaken(number, on: paidOn, at: parties.payer, besides: id) {
+            throw RegisterRefused.numberTaken
         }
-        guard !isTaken else { throw RegisterRefused.numberTaken }
         let register: MonthlyRegister = try .init(of: account, month: month, in: transaction)
         let payable: Money = account.payable(of: register, on: today)
         let most: Money = max(amount < .zero ? -payable : payable, .zero)

@@ -46,6 +46,7 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
         /// Nil for a reader who only looks.
         let details: RegisterDetails?
         let obstacle: RegisterRefused?
+        let nextOrder: Int?
 
         var closed: RegisterAccount.Closed? { account.closed.first { $0.month == register.month } }
 
@@ -57,6 +58,7 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
                 held.first { $0.schoolID == parties.payer }?.role
             }
             details = try mayPay ? RegisterDetails(of: parties, in: tx) : nil
+            nextOrder = try mayPay ? tx.nextOrderNumber(of: parties.payer, on: today) : nil
             obstacle =
                 try mayPay && !account.isClosed(month)
                 ? CloseRegister.obstacle(to: register, of: account, hasDifferences: !differences.isEmpty, on: today, in: tx)
@@ -179,7 +181,7 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
             key: UUID.v7(at: form.visit.now).text,
             fields: [
                 form.field(inputs.amount, payable.absolute), form.field(inputs.day, form.visit.today),
-                form.field(inputs.number),
+                form.field(inputs.number, payable > .zero ? read.nextOrder : nil),
             ], isOpen: isSent, isReturn: payable < .zero)
     }
 
