@@ -124,7 +124,8 @@ struct CertificateDeskPage: Page {
         }
         lists = try [
             list("requests", visit.tr("Requests of families"), sum(\.requests), asks, order: "a.requested_on, \(byName)") { child in
-                child.request.map { [$0.words(since: visit.format.date($0.day, thisYear: visit.today.year), visit)] } ?? []
+                guard let request = child.request else { return [] }
+                return [request.words(since: visit.format.date(request.day, thisYear: visit.today.year), visit)]
             },
             list("disputes", visit.tr("Numbers that disagree"), sum(\.disputes), disagrees, order: byName) { $0.dispute(visit) },
             list("refused", visit.tr("Decisions that the books refused"), sum(\.refused), wasRefused, order: "d.sent_at desc") { child in

@@ -67,7 +67,8 @@ struct CertificateRegister: Sendable {
         """
     }
 
-    /// Returns a condition on ``pupils``: the child is under 18 and has no certificate, requested number or pending decision.
+    /// Returns a condition on ``pupils``: the child is under 18 and has no number, own or asked for, and no
+    /// pending decision.
     ///
     /// A child whose family's request names a number is skipped when a whole school gets certificates.
     static func lacksCertificate(on day: Day) -> SQL {

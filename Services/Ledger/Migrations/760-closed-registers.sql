@@ -34,7 +34,7 @@ create table register_payment (
     register_id     uuid not null,
     organisation_id uuid not null,
     month           date not null,
-    amount          bigint not null constraint register_payment_has_sum check (amount <> 0), -- below zero if it came back
+    amount          bigint not null constraint register_payment_has_sum check (amount <> 0), -- below zero: returned
     is_advance      boolean not null,
     paid_on         date not null,
     number          integer not null,               -- of the payment order

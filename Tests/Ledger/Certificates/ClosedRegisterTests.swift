@@ -69,7 +69,8 @@ private struct PayerOfTests: Sendable {
         let endsOn: Day?
 
         init(_ dice: inout SeededGenerator) {
-            from = ClosedRegisterTests.day("2026-09-01") + Int.random(in: 0...1, using: &dice) * .random(in: 1...50, using: &dice)
+            let later: Int = Bool.random(using: &dice) ? Int.random(in: 1...50, using: &dice) : 0
+            from = ClosedRegisterTests.day("2026-09-01") + later
             price = Int64.random(in: 50_000...500_000, using: &dice)
             let months: [Day] = ["2026-10-01", "2026-11-01"].map(TownOfTests.day)
             shares = months.shuffled(using: &dice).prefix(Int.random(in: 0...2, using: &dice)).map {
@@ -190,7 +191,6 @@ private struct PayerOfTests: Sendable {
         let seen: Browser.Seen = try await reader.get(path)
         #expect(seen.status == .ok && !seen.body.contains("[[") && !seen.body.contains("{{"), "\(path)")
         for text in texts { #expect(seen.body.contains(text), "\(text)") }
-        try? seen.body.write(toFile: "/tmp/w/certs-page-\(texts.first ?? "").html", atomically: true, encoding: .utf8)
         return seen.body
     }
 
@@ -232,7 +232,9 @@ private struct PayerOfTests: Sendable {
             for _ in 1...2 { try await Self.send("\(page)/closing?month=2026-09", closing, by: body) }
 
             let paying: String = "\(page)/payments?month=2026-09"
-            var payment: [String: String] = ["id": UUID.v7().text, "amount": "819.70", "day": "2026-11-20", "number": "7"]
+            var payment: [String: String] = [
+                "id": UUID.v7().text, "amount": "819.70", "day": "2026-11-20", "number": "7",
+            ]
             try await Self.send(paying, payment, by: body, refused: "не больше 819,69")
             payment["amount"] = "819.69"
             for _ in 1...2 { try await Self.send(paying, payment, by: body) }
@@ -259,7 +261,8 @@ private struct PayerOfTests: Sendable {
             let half: UndeliveredShare = UndeliveredShare(month: Self.september.first, percent: 50)
             try await town.hear(contract.changed { $0.undelivered = [half] }, on: "2026-11-20")
             let changed: String = try await Self.see(
-                "\(page)?month=2026-09", by: body, "Изменилось после закрытия", "закрыт и оплачен", "100&nbsp;%", "409,85")
+                "\(page)?month=2026-09", by: body, "Изменилось после закрытия", "закрыт и оплачен", "100&nbsp;%",
+                "409,85")
             try await Self.send("\(page)/closing?month=2026-10", closing, by: body, refused: "Перед закрытием")
             let correction: [String: String] = ["seen": try Self.digest(in: changed), "reason": "Болел <педагог>"]
             try await Self.send("\(page)/corrections", ["reason": "Акт"], by: body, refused: "суммы изменились")

@@ -12,25 +12,35 @@ struct FundingRoutes {
         let school = RouteSubject.school(parameter: "school")
         let month = FundingReports.month
         let ofPage = FundingReports.month.and(FundingReports.page)
-        book.get("/ledger/certificate-money", .seeCertificateMoney, about: .anySchool) { try await CertificateMoneyPage.lead($0, database) }
+        book.get("/ledger/certificate-money", .seeCertificateMoney, about: .anySchool) {
+            try await CertificateMoneyPage.lead($0, database)
+        }
         book.page(
-            "/ledger/schools/{school}/certificate-money", .seeCertificateMoney, about: school, inputs: ofPage.and(FundingReports.year)
+            "/ledger/schools/{school}/certificate-money", .seeCertificateMoney, about: school,
+            inputs: ofPage.and(FundingReports.year)
         ) {
             try await CertificateMoneyPage(for: $0, database)
         }
-        book.page("/ledger/schools/{school}/certificate-registers/{organisation}", .seeCertificateMoney, about: school, inputs: ofPage) {
+        book.page(
+            "/ledger/schools/{school}/certificate-registers/{organisation}", .seeCertificateMoney, about: school,
+            inputs: ofPage
+        ) {
             try await MonthlyRegisterPage(.payer, for: $0, database)
         }
         book.file(
-            "/ledger/schools/{school}/certificate-registers/{organisation}/register.xlsx", .seeCertificateMoney, about: school,
+            "/ledger/schools/{school}/certificate-registers/{organisation}/register.xlsx", .seeCertificateMoney,
+            about: school,
             holding: .noNames,
             inputs: month
         ) { try await MonthlyRegisterPage.sheet(.payer, for: $0, database) }
-        book.page("/ledger/schools/{school}/certificate-register", .seeOwnCertificateRegister, about: school, inputs: ofPage) {
+        book.page(
+            "/ledger/schools/{school}/certificate-register", .seeOwnCertificateRegister, about: school, inputs: ofPage
+        ) {
             try await MonthlyRegisterPage(.organisation, for: $0, database)
         }
         book.file(
-            "/ledger/schools/{school}/certificate-register.xlsx", .seeOwnCertificateRegister, about: school, holding: .noNames,
+            "/ledger/schools/{school}/certificate-register.xlsx", .seeOwnCertificateRegister, about: school,
+            holding: .noNames,
             inputs: month
         ) {
             try await MonthlyRegisterPage.sheet(.organisation, for: $0, database)
@@ -53,7 +63,8 @@ struct FundingRoutes {
         book.form(
             "\(register)/corrections", .payCertificates, about: school, inputs: CorrectionPreview.inputs, again: again
         ) { try await forms.correct($0) }
-        book.form("\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment, again: again) {
+        book.form("\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment, again: again)
+        {
             try await forms.pay($0)
         }
         book.form(
@@ -64,7 +75,8 @@ struct FundingRoutes {
             try await forms.order($0)
         }
         book.page(
-            "\(register)/details", .payCertificates, about: school, inputs: RegisterForms.side.and(month).and(Input.saved)
+            "\(register)/details", .payCertificates, about: school,
+            inputs: RegisterForms.side.and(month).and(Input.saved)
         ) { try await RegisterDetailsPage(for: $0, database) }
         book.form(
             "\(register)/details", .payCertificates, about: school,

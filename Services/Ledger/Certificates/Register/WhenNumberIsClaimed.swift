@@ -37,7 +37,8 @@ enum WhenNumberIsClaimed {
         }
         let today = (try CertificatePlace.of(typed.personID, in: transaction)?.zone ?? .moscow).day(of: now)
         // Nothing is asked by the number of a certificate that is active, or without a number.
-        if stored.state == .active, [stored.number, ""].contains(stored.requestedNumber), stored.lastDay ?? today >= today {
+        let namesNoOther: Bool = stored.requestedNumber == stored.number || stored.requestedNumber == ""
+        if stored.state == .active, namesNoOther, stored.lastDay ?? today >= today {
             (stored.requestedNumber, stored.requestedLastDay) = (nil, nil)
         }
         try stored.save(was: former, in: transaction, outbox, at: now)

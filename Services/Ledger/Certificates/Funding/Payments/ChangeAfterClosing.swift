@@ -21,7 +21,8 @@ struct ChangeAfterClosing: Equatable, Sendable {
     var amount: Money { owed - billed }
 
     static func digest(of differences: [ChangeAfterClosing]) -> String {
-        CorrectionPreview.digest(of: differences.map { "\($0.contractID.text) \($0.month.iso) \($0.billed) \($0.owed)" })
+        CorrectionPreview.digest(
+            of: differences.map { "\($0.contractID.text) \($0.month.iso) \($0.billed) \($0.owed)" })
     }
 
     /// - Parameter organisation: nil for all that the payer pays.

@@ -87,7 +87,8 @@ struct CloseRegister: Sendable {
             to: register, of: account, hasDifferences: !differences.isEmpty, on: today, in: transaction)
         if let obstacle { throw obstacle }
         guard Self.digest(of: register) == seen else { throw RegisterRefused.changed }
-        let names: [UUID: String] = try FundingReports.names(of: [parties.payer, parties.organisation], in: transaction)
+        let names: [UUID: String] = try FundingReports.names(
+            of: [parties.payer, parties.organisation], in: transaction)
         try transaction.execute(
             """
             insert into closed_register

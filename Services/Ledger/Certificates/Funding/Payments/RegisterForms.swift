@@ -122,7 +122,8 @@ extension RegisterRefused {
         case .earlierOpen(let month): visit.tr("First close the earlier register: %@.", visit.monthName(month))
         case .uncorrected: visit.tr("Before closing, carry forward what has changed in closed months.")
         case .changed: visit.tr("The sums have changed since you opened the page. Check them and confirm again.")
-        case .beyond(let most): visit.tr("Nothing was recorded: at most %@ is left for this register.", visit.money(most))
+        case .beyond(let most):
+            visit.tr("Nothing was recorded: at most %@ is left for this register.", visit.money(most))
         case .numberTaken: visit.tr("An order of this number and day is recorded already.")
         case .differs: visit.tr("This form has recorded another payment: see the list. Send it again for a second one.")
         }

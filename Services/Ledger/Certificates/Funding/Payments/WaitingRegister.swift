@@ -55,7 +55,8 @@ struct WaitingRegister: Equatable, Sendable {
             """
             select o.organisation_id
             from (
-                select distinct organisation_id from funding_month where register_id = \(payer) and month = \(month.first)
+                select distinct organisation_id from funding_month
+                where register_id = \(payer) and month = \(month.first)
             ) o
             cross join lateral (
                 select from funding_month m

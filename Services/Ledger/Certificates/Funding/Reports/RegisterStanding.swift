@@ -61,7 +61,8 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
             nextOrder = try mayPay ? tx.nextOrderNumber(of: parties.payer, on: today) : nil
             obstacle =
                 try mayPay && !account.isClosed(month)
-                ? CloseRegister.obstacle(to: register, of: account, hasDifferences: !differences.isEmpty, on: today, in: tx)
+                ? CloseRegister.obstacle(
+                    to: register, of: account, hasDifferences: !differences.isEmpty, on: today, in: tx)
                 : nil
         }
     }
