@@ -64,6 +64,7 @@ import Web
             ArchiveRound(database: parts.database, pages: parts.pages, logger: parts.logger),
             StandingRound(database: parts.database, logger: parts.logger),
             PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            WarnOfTermRisks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReminderRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishYearResults(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CloseOldYears(database: parts.database, logger: parts.logger),

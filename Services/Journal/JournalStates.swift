@@ -21,6 +21,7 @@ enum JournalStates {
         .of(YearResultsChanged.self) { tx, after, limit in try PublishYearResults.page(after: after, limit: limit, in: tx) },
         .of(CertificateTyped.self) { tx, after, limit in try TypedCertificates.page(after: after, limit: limit, in: tx) },
         .of(AveragesChanged.self) { tx, after, limit in try PublishAverages.page(after: after, limit: limit, in: tx) },
+        .of(TermRiskChanged.self) { tx, after, limit in try WarnOfTermRisks.page(after: after, limit: limit, in: tx) },
         .of(ClassDayChanged.self, revision: 2) { tx, after, limit in
             try tx.records(
                 """

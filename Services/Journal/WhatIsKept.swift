@@ -121,6 +121,7 @@ enum WhatIsKept {
         KeptTable("application_data", about: ["guardian_id", "child_id"], isForGuardians: true, owner: "guardian_id", .deleted),
         ListTables.kept,
         KeptTable("school_export", about: [], merely: ["asked_by"], .kept("An export of a school is deleted after three days.")),
+        KeptTable("term_risk", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("pupil_average", about: ["person_id"], .deleted),
         KeptTable("stale_average", about: ["person_id"], .deleted),
     ]

@@ -13,21 +13,22 @@ struct ListedTime: Sendable {
     let now: Date
     private let today: Day
     private let zone: SchoolZone
-    private let bells: [Int: SchoolTimetable.Bell]
+    private let timetable: SchoolTimetable
 
     init(_ now: Date, _ timetable: SchoolTimetable, in transaction: borrowing Transaction) throws {
         self.now = now
         zone = try Directory.zone(of: timetable.school, in: transaction)
         today = zone.day(of: now)
-        bells = timetable.bells
+        self.timetable = timetable
     }
 
     func isHistory(_ day: Day) -> Bool { day < today }
 
     /// Returns a record's timestamp: on a past day the lesson's end (noon if it has no bell), otherwise `now`.
-    func of(_ number: Int?, on day: Day) -> Date {
+    func of(_ number: Int?, of schoolClass: UUID, on day: Day) -> Date {
         guard isHistory(day) else { return now }
-        return zone.date(day, number.flatMap { bells[$0]?.ends } ?? TimeOfDay(hour: 12, minute: 0) ?? .midnight)
+        let ends: TimeOfDay? = number.flatMap { timetable.bell($0, of: schoolClass, on: day)?.ends }
+        return zone.date(day, ends ?? TimeOfDay(hour: 12, minute: 0) ?? .midnight)
     }
 
     /// Publishes the events of past days as history, and the others as ordinary events.

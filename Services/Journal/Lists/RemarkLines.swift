@@ -55,7 +55,7 @@ struct RemarkLines {
             text: text, by: teacher,
             // Who has left the school is on no list of its staff: he is named as the old system named him.
             byName: named?.name.initials ?? fields["teacher"] ?? teacher.flatMap { names.byID[$0] } ?? "Школа",
-            at: time.of((slot ?? slots.last)?.number, on: day))
+            at: time.of((slot ?? slots.last)?.number, of: pupil.schoolClass, on: day))
         if reader == "parents" { remarks[words.id] = words } else { comments[words.id] = words }
     }
 

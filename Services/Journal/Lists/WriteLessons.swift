@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -74,6 +75,11 @@ struct WriteLessons {
             try saveMarks(some, saved, in: transaction, outbox: outbox)
             try saveAttendances(some, saved, in: transaction, outbox: outbox)
         }
+        // A merged group's lessons stand in one class's journal, so the classes are found by the pupils.
+        let past: [Lesson] = lessons.filter { time.isHistory($0.key.day) }
+        let pupils: Set<UUID> = Set(past.flatMap { $0.works.values.flatMap(\.marks.keys) + $0.attendances.keys })
+        let classes: [UUID] = try pupils.isEmpty ? [] : Directory.children(Array(pupils), in: transaction).compactMap(\.classID)
+        try WarnOfTermRisks.check(Set(classes), quietly: true, in: transaction)
     }
 
     /// Lessons as they stand after they were saved.
@@ -109,7 +115,7 @@ struct WriteLessons {
             from unnest(\(ids), \(lessons.map(\.key.classID)), \(lessons.map(\.key.groupID)), \(lessons.map(\.key.day)), \(lessons.map(\.key.number)),
                 \(lessons.map(\.subject)), \(lessons.map(\.topic)), \(lessons.map(\.homework)), \(lessons.map(\.due)),
                 \(lessons.map { $0.works[LessonWork.first]?.title }), \(weights.map(\.weight)), \(weights.map(\.tenths)), \(lessons.map(\.teacher)),
-                \(lessons.map { time.of($0.key.number, on: $0.key.day) }))
+                \(lessons.map { time.of($0.key.number, of: $0.key.classID, on: $0.key.day) }))
                 as listed (id, class, part, day, number, subject, topic, homework, due, work, weight, tenths, teacher, at)
             on conflict (id) do update set topic = coalesce(excluded.topic, written.topic),
                 homework = coalesce(excluded.homework, written.homework), due_on = coalesce(excluded.due_on, written.due_on),
@@ -187,7 +193,7 @@ struct WriteLessons {
             select * from unnest(\(cells.map(\.id)), \(cells.map(\.lesson.id)), \(cells.map(\.person)), \(cells.map(\.place)),
                 \(cells.map { MarkValue.plain($0.value.value) }), \(cells.map { CellMarks.signed($0.value.value) }),
                 \(cells.map(\.value.comment)), \(cells.map(\.lesson.teacher)), \(cells.map(\.lesson.teacherName)),
-                \(cells.map { time.of($0.lesson.key.number, on: $0.lesson.key.day) }))
+                \(cells.map { time.of($0.lesson.key.number, of: $0.lesson.key.classID, on: $0.lesson.key.day) }))
             on conflict (id) do update set value = excluded.value, shown = excluded.shown,
                 comment = case when known.ended then excluded.comment else coalesce(excluded.comment, known.comment) end,
                 previous = case when known.ended then null when known.value = excluded.value then known.previous else known.value end,
@@ -239,7 +245,7 @@ struct WriteLessons {
             insert into attendance as known (id, lesson_id, person_id, state, late_minutes, reason, noted_at)
             select * from unnest(\(cells.map(\.id)), \(cells.map(\.lesson.id)), \(cells.map(\.person)),
                 \(cells.map(\.value.state.rawValue)), \(cells.map(\.value.minutes)), \(cells.map { $0.value.reason?.rawValue }),
-                \(cells.map { time.of($0.lesson.key.number, on: $0.lesson.key.day) }))
+                \(cells.map { time.of($0.lesson.key.number, of: $0.lesson.key.classID, on: $0.lesson.key.day) }))
                 as listed (id, lesson, person, state, minutes, reason, at)
             where state <> 'present' or exists (select from attendance where attendance.id = listed.id)
             on conflict (id) do update set state = excluded.state, late_minutes = excluded.late_minutes, reason = excluded.reason,

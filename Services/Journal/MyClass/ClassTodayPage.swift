@@ -159,7 +159,9 @@ extension ClassTodayPage {
         let pupils = children.compactMap { child -> Pupil? in
             guard let own = risks.byPupil[child.id] else { return nil }
             let words = own.map { risk in
-                "\(risk.subject) \(risk.average?.text(visit.language) ?? "(\(visit.trn(risk.count, "%d mark", "%d marks")))")"
+                let missed: String? = risk.missed.map { visit.trn($0, "%d lesson missed", "%d lessons missed") }
+                let cause: String = missed ?? visit.trn(risk.count, "%d mark", "%d marks")
+                return "\(risk.subject) \(risk.average?.text(visit.language) ?? "(\(cause))")"
             }
             return Pupil(
                 name: child.listedName, detail: words.joined(separator: "; "),

@@ -92,6 +92,7 @@ package struct PublishAverages: RepeatedWork {
         var changed: [AveragesChanged] = []
         for (school, pupils) in Dictionary(grouping: try Directory.children(stale, in: tx).filter { !$0.hasLeft }, by: \.schoolID) {
             changed += try save(pupils, of: school, at: now, in: tx)
+            try WarnOfTermRisks.check(Set(pupils.compactMap(\.classID)), in: tx)
         }
         try outbox.publish(changed, in: tx)
         return changed.count

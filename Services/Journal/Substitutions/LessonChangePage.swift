@@ -107,7 +107,7 @@ struct LessonFieldsOfDay {
         let slot = meeting?.slot
         // The form's own hour, or the one by whose link one came.
         let asked = form.sentOrLinked(inputs.number)
-        let number = asked ?? slot?.number ?? planner.timetable.bells.keys.filter { $0 > 0 }.min() ?? 1
+        let number = asked ?? slot?.number ?? planner.timetable.numbers.filter { $0 > 0 }.min() ?? 1
         let learners =
             meeting != nil ? nil : form.reader?[SubstitutionForms.added.group] ?? visit.query(SubstitutionsPage.query.schoolClass)
         let hour = SchoolDay.Hour(number: number, classes: meeting?.classes ?? learners.map(planner.timetable.classes) ?? [])
@@ -132,7 +132,7 @@ struct LessonFieldsOfDay {
         let nobody: [([UUID], String)] = [([], visit.tr("nobody"))]
         let staff = (others.filter(\.isFree) + others.filter { !$0.isFree }).map { ([$0.id], $0.title) }
         let roomChoices: [(String, String)] = (room.isEmpty ? [] : [(room, room)]) + [("", visit.tr("none"))] + rooms
-        let numbers = Set(planner.timetable.bells.keys).union([number, slot?.number].compactMap(\.self)).sorted().map {
+        let numbers = Set(planner.timetable.numbers).union([number, slot?.number].compactMap(\.self)).sorted().map {
             ($0, "\($0). \(planner.time(.init(number: $0, classes: hour.classes), on: day.day))")
         }
         let usual = [

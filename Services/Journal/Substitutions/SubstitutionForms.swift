@@ -40,12 +40,6 @@ struct SubstitutionForms {
         return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id))
     }
 
-    private struct Hour: Hashable {
-        let day: Day
-        let number: Int
-        let teacher: UUID
-    }
-
     /// Saves the decision about each lesson of an absent teacher.
     func decide(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
@@ -56,8 +50,8 @@ struct SubstitutionForms {
             var errors = FieldErrors()
             var changes: [LessonChange] = []
             var fields: [UUID: String] = [:]
-            var taken: Set<Hour> = []
             for day in days {
+                var taken: [UUID: [SchoolDay.Hour]] = [:]
                 for meeting in day.lessons(of: absence.person) {
                     let field = Self.decisions.decision.row(meeting.id.text)
                     // What stayed as the page showed it is not saved: somebody else may have decided meanwhile.
@@ -72,8 +66,10 @@ struct SubstitutionForms {
                             errors[field] = visit.tr("%@ does not come either", planner.name(teacher))
                         } else if let other = day.busy(teacher, at: meeting.hour, except: own) {
                             errors[field] = planner.words(.teacher(teacher, other), visit)
-                        } else if !taken.insert(Hour(day: day.day, number: meeting.slot.number, teacher: teacher)).inserted {
+                        } else if taken[teacher, default: []].contains(where: { day.overlap($0, meeting.hour) }) {
                             errors[field] = visit.tr("%@ has been chosen for this hour already.", planner.name(teacher))
+                        } else {
+                            taken[teacher, default: []].append(meeting.hour)
                         }
                     }
                     let decided = day.withJoinedGroups(Self.changes(decision, meeting, day, without: absence.person))

@@ -33,7 +33,7 @@ extension SchoolDay {
     /// The hours of the day at which classes have bells.
     func hours(of classes: [UUID]) -> [Int] {
         let first = classes.first
-        return timetable.bells.keys.filter { number in first.map { timetable.bell(number, of: $0, on: day) != nil } ?? true }.sorted()
+        return timetable.numbers.filter { number in first.map { timetable.bell(number, of: $0, on: day) != nil } ?? true }
     }
 
     /// Returns the day's other hours that a lesson could move to without a clash: free ones, and ones to swap with.

@@ -45,8 +45,8 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     let school: UUID
     package private(set) var calendar: SchoolCalendar
-    /// The bells of every day in the first shift; when a lesson is, ``bell(_:of:on:)`` says.
-    let bells: [Int: Bell]
+    /// The numbers of the lessons for which a bell rings in any shift, sorted; when, ``bell(_:of:on:)`` says.
+    let numbers: [Int]
     let ringing: SchoolBells
     /// Everybody whom its lines and changes name; `TeacherNames` reads their names.
     let teacherIDs: [UUID]
@@ -79,7 +79,7 @@ package struct SchoolTimetable: Sendable, Equatable {
         self.school = school
         self.calendar = calendar
         self.ringing = ringing
-        bells = ringing.usual
+        numbers = Set(ringing.plans.values.flatMap(\.keys)).sorted()
         teacherIDs = Set(lines.flatMap(\.teachers) + changes.flatMap(\.now.teachers)).sorted()
         self.lines = byClass
         self.parts = parts.filter { groups.contains($0.key) }
@@ -166,6 +166,17 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// The same on a weekday that nothing makes unlike others.
     package func bell(_ number: Int, of schoolClass: UUID, onEvery weekday: Int) -> Bell? { ringing.bell(number, of: schoolClass, on: weekday) }
+
+    /// Whether two lessons of a weekday overlap by their bells: in two shifts the same number is not the same time.
+    func overlap(
+        _ one: (number: Int, classes: [UUID]), _ other: (number: Int, classes: [UUID]), onEvery weekday: Int
+    ) -> Bool {
+        let bells: [Bell] = [one, other].compactMap { lesson in
+            lesson.classes.first.flatMap { bell(lesson.number, of: $0, onEvery: weekday) }
+        }
+        guard bells.count == 2 else { return one.number == other.number }
+        return bells[0].starts < bells[1].ends && bells[1].starts < bells[0].ends
+    }
 
     /// What the school calls the bells that ring on this day alone.
     func shortDay(_ day: Day) -> String? { ringing.variant(on: day)?.name }

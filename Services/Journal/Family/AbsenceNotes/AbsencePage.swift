@@ -212,7 +212,7 @@ extension AbsenceFields {
         until = form.field(isRunning ? AbsenceInputs.lastDay : inputs.days.last, ends)
         let day = form.reader?[inputs.days.first] ?? begins
         let bells = Set(timetable.slots(of: schoolClass, on: day).map(\.number)).sorted()
-        let numbers = bells.isEmpty ? timetable.bells.keys.sorted() : bells
+        let numbers = bells.isEmpty ? timetable.numbers.filter { timetable.bell($0, of: schoolClass, on: day) != nil } : bells
         func lesson(_ input: Input<Int?>, _ blank: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
             let entries = numbers.map { number -> (value: Int?, title: String) in
                 let rings = timetable.bell(number, of: schoolClass, on: day).map { ", \(time($0).text)" } ?? ""

@@ -36,7 +36,8 @@ package struct HomeworkInShort: Encodable, Sendable {
             file.link(
                 at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child.id, task, file.id), for: visit)
         }
-        let shown = DiaryPage.Tasks(child: child.id, today: visit.today, monday: day.monday, isOwn: false, word: visit.tr("done"))
-        tasks = shown.shown(due.tasks(on: day), for: day)
+        let isOwn: Bool = visit.viewer.isPupil && visit.viewer.personID == child.id
+        let shown = DiaryPage.Tasks(child: child.id, today: visit.today, monday: day.monday, isOwn: isOwn, word: visit.tr("done"))
+        tasks = shown.shown(due.tasks(on: day), for: day, at: "home")
     }
 }

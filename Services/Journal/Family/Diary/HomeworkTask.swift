@@ -65,7 +65,7 @@ package struct TickHomework {
         let isDone = Input.choice("done", among: [("1", true, nil), ("0", false, nil)]).or(true)
         /// The diary's week, to which the response redirects.
         let week = DiaryPage.week.optional
-        let place = Input.choice("place", among: [("day", "day", nil), ("next", "next", nil)]).optional
+        let place = Input.choice("place", among: [("day", "day", nil), ("next", "next", nil), ("home", "home", nil)]).optional
     }
 
     package static let inputs = Fields()
@@ -96,6 +96,7 @@ package struct TickHomework {
         guard isKnown else { throw Problem.notFound }
         let week: Day? = reader[Self.inputs.week]
         let place = reader[Self.inputs.place] ?? "day"
+        if place == "home" { return .seeOther(Routes.address("/notifier/home", fragment: "set-\(child.text)")) }
         return .seeOther(
             Routes.address("/journal/children/{child}/diary", child, query: ["week": week], fragment: "\(place)-\(lesson.text)"))
     }

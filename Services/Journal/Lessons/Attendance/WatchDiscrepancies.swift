@@ -144,7 +144,9 @@ package struct DiscrepancyRound: RepeatedWork {
             // Nobody waits for a child that has no lessons, or at night.
             let classes = try await database.read { tx -> [ClassRecord] in
                 let timetable = try SchoolTimetable.of(school: school.id, in: tx)
-                guard let first = timetable.bells.values.map(\.starts).min(), first <= school.zone.timeOfDay(of: now) else { return [] }
+                let variants: [[Int: SchoolTimetable.Bell]] = timetable.ringing.variant(on: day).map { Array($0.bells.values) } ?? []
+                let first: TimeOfDay? = (variants + timetable.ringing.plans.values).flatMap(\.values).map(\.starts).min()
+                guard let first, first <= school.zone.timeOfDay(of: now) else { return [] }
                 return try Directory.classes(ofSchool: school.id, in: tx).filter { !timetable.slots(of: $0.id, on: day).isEmpty }
             }
             guard !classes.isEmpty else { return 0 }

@@ -67,7 +67,7 @@ package struct Planner: Sendable {
     }
 
     func time(_ hour: SchoolDay.Hour, on day: Day) -> String {
-        let bell = hour.classes.first.map { timetable.bell(hour.number, of: $0, on: day) } ?? timetable.bells[hour.number]
+        let bell = hour.classes.first.map { timetable.bell(hour.number, of: $0, on: day) } ?? timetable.ringing.usual[hour.number]
         return bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? ""
     }
 

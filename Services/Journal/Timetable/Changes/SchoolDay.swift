@@ -72,7 +72,7 @@ struct SchoolDay: Sendable {
 
     /// When a lesson is; nil where no bell rings.
     private func bell(_ hour: Hour) -> SchoolTimetable.Bell? {
-        hour.classes.first.flatMap { timetable.bell(hour.number, of: $0, on: day) } ?? timetable.bells[hour.number]
+        hour.classes.first.flatMap { timetable.bell(hour.number, of: $0, on: day) } ?? timetable.ringing.usual[hour.number]
     }
 
     func overlap(_ one: Hour, _ other: Hour) -> Bool {

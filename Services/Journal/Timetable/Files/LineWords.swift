@@ -64,11 +64,17 @@ struct LineWords {
     /// Teachers who would be in two places at once, and rooms that two classes would need (LS-12).
     func clashes(_ newLines: [ReplaceLines.NewLine]) -> [String] {
         var found: [String] = []
-        for (_, all) in Dictionary(grouping: newLines, by: { $0.weekday * 20 + $0.number }).sorted(by: { $0.key < $1.key }) {
+        let sorted: [ReplaceLines.NewLine] = newLines.sorted { $0.number < $1.number }
+        for (weekday, all) in Dictionary(grouping: sorted, by: \.weekday).sorted(by: { $0.key < $1.key }) {
             for (index, one) in all.enumerated() {
-                for other in all.dropFirst(index + 1)
-                where one.weeks.meets(other.weeks) && !(one.subject == other.subject && one.rooms == other.rooms) {
-                    let busy = one.teachers.filter(other.teachers.contains).map(planner.name) + one.rooms.filter(other.rooms.contains)
+                for other in all.dropFirst(index + 1) where one.weeks.meets(other.weeks) {
+                    let teachers: [UUID] = one.teachers.filter(other.teachers.contains)
+                    let rooms: [String] = one.rooms.filter(other.rooms.contains)
+                    guard !teachers.isEmpty || !rooms.isEmpty, one.subject != other.subject || one.rooms != other.rooms,
+                        planner.timetable.overlap(
+                            (one.number, classes(of: one.group)), (other.number, classes(of: other.group)), onEvery: weekday)
+                    else { continue }
+                    let busy: [String] = teachers.map(planner.name) + rooms
                     for what in busy {
                         let both = [one, other].map { "\(classes(of: $0.group).map(className).joined(separator: ", ")) \($0.subject)" }
                         found.append(

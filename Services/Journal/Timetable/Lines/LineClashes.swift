@@ -40,17 +40,9 @@ package struct LineClashes: Sendable {
     func held(with line: TimetableLine, of classes: [UUID], insteadOf old: UUID? = nil) -> [TimetableLine] {
         lines.filter { other in
             other.id != line.id && other.id != old && other.weekday == line.weekday && other.meets(line)
-                && overlap((line.number, classes), (other.number, timetable.classes(of: other.group)), on: line.weekday)
+                && timetable.overlap(
+                    (line.number, classes), (other.number, timetable.classes(of: other.group)), onEvery: line.weekday)
         }
-    }
-
-    /// Whether two lessons overlap by their bells: in two shifts the same number is not the same time.
-    private func overlap(_ one: (number: Int, classes: [UUID]), _ other: (number: Int, classes: [UUID]), on weekday: Int) -> Bool {
-        let bells = [one, other].compactMap { lesson in
-            lesson.classes.first.flatMap { timetable.bell(lesson.number, of: $0, onEvery: weekday) }
-        }
-        guard bells.count == 2 else { return one.number == other.number }
-        return bells[0].starts < bells[1].ends && bells[1].starts < bells[0].ends
     }
 
     /// Returns the clashes of teachers, rooms and pupils that a line would cause.

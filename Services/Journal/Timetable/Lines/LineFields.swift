@@ -22,7 +22,7 @@ struct LineFields {
         let visit = form.visit
         let askedDay = form.sentOrLinked(inputs.weekday)
         let askedNumber = form.sentOrLinked(inputs.number)
-        let bells = planner.timetable.bells.isEmpty ? Set(Self.usualHours) : Set(planner.timetable.bells.keys)
+        let bells = planner.timetable.numbers.isEmpty ? Set(Self.usualHours) : Set(planner.timetable.numbers)
         let numbers = bells.union([line?.number, askedNumber].compactMap(\.self)).sorted()
         let number = askedNumber ?? line?.number ?? numbers.first(where: { $0 > 0 }) ?? 1
         let weekday = askedDay ?? line?.weekday ?? 1
