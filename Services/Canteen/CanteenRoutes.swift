@@ -27,7 +27,10 @@ struct CanteenRoutes {
             try await MealsPage(for: $0, children: [$0.uuid("child")], database)
         }
         book.get("/canteen/children/{child}/today", .seeMeals, about: .child(parameter: "child")) {
-            try await MealsOfToday.answer($0, database, pages)
+            try await MealsOfToday.answer($0, on: $0.today, database, pages)
+        }
+        book.get("/canteen/children/{child}/meals-in-short", .seeMeals, about: .child(parameter: "child"), inputs: CanteenInputs.day) {
+            try await MealsOfToday.answer($0, on: $0.query(CanteenInputs.day) ?? $0.today, database, pages)
         }
         book.page("/canteen/children/{child}/purchases", .seePurchases, about: .child(parameter: "child")) {
             try await PurchasesPage(for: $0, database)

@@ -8,7 +8,7 @@ import Postgres
 import Service
 import Web
 
-/// Every address of Ledger and who may use it. A pupil may use none (AC-06).
+/// Every address of Ledger and who may use it. A pupil has only `SpendingForPupil` (AC-06).
 struct LedgerRoutes {
     let database: Database
     let outbox: Outbox
@@ -45,6 +45,7 @@ struct LedgerRoutes {
             "/ledger/children/{child}/low-balance", .setLimit, about: .child(parameter: "child"),
             again: { try await LimitPage(for: $0, database, wrong: $1) }
         ) { try await limits.setLow($0) }
+        SpendingForPupil.add(to: &book, database, pages)
         book.page("/ledger/desk", .topUpAtDesk, about: .anySchool) { try await DeskPage.withWaiting(for: $0, database) }
         book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child")) {
             try await desk.topUp($0)

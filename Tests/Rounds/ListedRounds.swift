@@ -65,6 +65,7 @@ enum ListedRounds {
         case is PayContracts: try await PayContracts.bringUpToDate(database, parts.outbox, at: now)
         case let work as PublishBookedDays: try await work.tell(at: now)
         case let work as PublishMealMonths: try await work.tell(at: now)
+        case let work as TellOfUnusualDays: try await work.tell(at: now)
         case let work as CountDownNominals: try await work.tell(at: now)
         case let work as CountDownProlongations: try await work.remind(at: now)
         case let work as any RepeatedWork: try await work.round()

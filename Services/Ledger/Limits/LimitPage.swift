@@ -25,12 +25,16 @@ struct LimitPage: Page {
     let bansPath: String
     /// Said when the sum under which the guardians are told has just been changed.
     let saved: String?
+    /// Whether the pupil sees what he may still spend today.
+    let isShownToPupil: Bool
+    let shownPath: String
 }
 
 extension LimitPage {
     init(for visit: Visit, _ database: Database, value: String? = nil, error: String? = nil, wrong: FieldErrors = FieldErrors()) async throws {
         let purse = try await BalancePage(for: visit, database).purse
         let (below, bans) = try await database.read { (try $0.lowBelow(of: purse.child), try KnownBans.of(purse.child, in: $0)) }
+        let isShown: Bool = try await database.read { try SpendingForPupil.isAllowed(to: purse.child, in: $0) }
         let form = try await FormRenderer(for: visit, errors: wrong)
         self.init(
             title: visit.tr("Personal purchases"), purse: purse,
@@ -39,7 +43,8 @@ extension LimitPage {
             lowPath: Routes.address("/ledger/children/{child}/low-balance", purse.child),
             bans: bans.map { $0.scope == .group ? visit.tr("The whole group «%@»", $0.name) : $0.name }, hasBans: !bans.isEmpty,
             bansPath: Routes.address("/canteen/children/{child}/bans", purse.child),
-            saved: visit.isAsked(.saved) ? visit.tr("Saved") : nil)
+            saved: visit.isAsked(.saved) ? visit.tr("Saved") : nil, isShownToPupil: isShown,
+            shownPath: Routes.address("/ledger/children/{child}/left-today", purse.child))
     }
 }
 

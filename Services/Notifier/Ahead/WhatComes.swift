@@ -42,6 +42,8 @@ struct WhatComes: Sendable {
 
     /// How many days ahead unusual days are told.
     static let reach: Int = 7
+    /// From when on a family looks at the next day.
+    static let evening: TimeOfDay = TimeOfDay.midnight.adding(minutes: 17 * 60)
 
     /// The day from which it is seen.
     let today: Day

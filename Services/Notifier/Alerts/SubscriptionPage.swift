@@ -212,7 +212,7 @@ extension Visit {
         switch kind {
         case .passages: tr("Came and left")
         case .absences: tr("Missed lessons and lateness")
-        case .lessons: tr("Cancelled and moved lessons")
+        case .lessons: tr("Changed lessons, bells and holidays")
         case .marks: tr("Marks")
         case .remarks: tr("Remarks and comments")
         case .meals: tr("Meals and purchases")

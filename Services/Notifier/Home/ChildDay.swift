@@ -49,6 +49,8 @@ struct ChildDay: Sendable {
     let termWeek: Int?
     let next: Coming?
     let comes: WhatComes
+    /// `comes.unusual` with the day's own changed bells, while its lessons last.
+    let unusualDays: [UnusualDay]
     let account: Account?
     /// Control works of the next seven days.
     let works: [(day: Day, lesson: LessonSlot)]
@@ -104,6 +106,8 @@ struct ChildDay: Sendable {
         let rest = isToday ? lessons.first { $0.startsAt > time && !$0.isClub } : nil
         let comes: WhatComes = material.whatComes(to: child, for: sharing)
         self.comes = comes
+        let isOver: Bool = material.lessons.hours(of: child, on: day).map { $0.ends <= time } ?? true
+        unusualDays = isOver ? comes.unusual : material.lessons.unusualDays(of: child)
         works = sharing.diary ? material.lessons.works(of: child) : []
         if let rest {
             next = Coming(day: day, lesson: rest, homework: nil)

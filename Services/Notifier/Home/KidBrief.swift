@@ -60,6 +60,9 @@ struct KidBrief: Encodable, Sendable {
     /// The child's name for screen readers, when the `wholeDay` label lacks it.
     let wholeDayName: String?
     let homework: Homework?
+    let nextDay: NextDayView?
+    /// The URL of Ledger's fragment about what a pupil may still spend today; nil for everybody else.
+    let spendingPath: String?
     /// The URL of the full statistics page, whose figures `KidView.statisticsPath` summarises.
     let statisticsPage: String?
 }
@@ -74,6 +77,9 @@ extension KidBrief {
         let drawn = day.line
         let isEmpty = drawn.lessons.isEmpty && drawn.doors.isEmpty
         let caption = words.caption(of: day)
+        nextDay = NextDayView(day, words)
+        let spends: Bool = day.isToday && day.sharing.isPupil && day.modules.has(.wallet)
+        spendingPath = spends ? Routes.address("/ledger/children/{child}/left-today", id) : nil
         isLive = day.isToday
         line = isEmpty ? nil : drawn.shortSVG(label: caption.isEmpty ? dayInWords : "\(caption). \(dayInWords)", caption: caption)
         nextLesson = (isEmpty ? day.next : nil).map { next in

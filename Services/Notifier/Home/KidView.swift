@@ -194,6 +194,9 @@ struct HomePage: Page {
     let showsDiaries: Bool
     let showsHomework: Bool
     let showsStatistics: Bool
+    let ahead: AheadView?
+    /// The heading of the next school day, when the page leads with it.
+    let nextDayTitle: String?
 }
 
 /// One child's article by itself, for other pages and for programs.
@@ -253,7 +256,8 @@ extension HomePage {
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
         let papers: [WaitsForReader] =
-            WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
+            WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
+            + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
         let waits =
             WaitsForReader.all(of: zip(days, kids), low: read.low, read.unreached.address, words, visit)
@@ -268,7 +272,8 @@ extension HomePage {
             awaited: Awaited(waits: waits, missing: read.missing, news: read.news, rows: 4, visit),
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
-            showsStatistics: days.contains(where: \.hasStatistics))
+            showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, words),
+            nextDayTitle: NextDayView.heading(of: zip(days, kids), words))
     }
 }
 

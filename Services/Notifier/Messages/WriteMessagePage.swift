@@ -61,7 +61,8 @@ struct WriteMessagePage: Page {
 extension WriteMessagePage {
     /// The audience whose people are shown one by one.
     private static let opened = Input.line("open", maximumLength: 100)
-    static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened)
+    static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened).and(teacher)
+    private static let teacher: WantedTeacher = WantedTeacher()
     /// With more audiences than this, a group's people are listed only when it is opened.
     private static let maximumExpanded = 12
     /// How many of the school's groups are never collapsed, besides opened ones and each child's teachers.
@@ -121,6 +122,8 @@ extension WriteMessagePage {
             }
             let book = try AddressBook(of: reader, beginningWith: visit.chosenChild, at: visit.now, in: tx)
             let opened = visit.query(WriteMessagePage.opened)
+            let ticked: Set<String> = try ticked.union(WriteMessagePage.teacher.recipients(for: visit, in: tx))
+            subject = visit.queryReader[WriteMessagePage.teacher.taught]
             let shown = book.entries.filter { entry in
                 let key = entry.audience.key
                 return !entry.isWhole || book.entries.count <= maximumExpanded || opened == key

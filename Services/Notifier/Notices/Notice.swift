@@ -52,6 +52,13 @@ struct Notice: Sendable, Equatable {
 
     var kind: Kind { facts.kind }
 
+    /// The same notice taken back, under the next version.
+    func ended(isOld: Bool) -> Notice {
+        Notice(
+            id: id, childID: childID, schoolID: schoolID, day: day, at: at, audience: audience, topic: topic, facts: facts,
+            version: version + 1, isEnded: true, isOld: isOld)
+    }
+
     /// When old notices changed: before every letter, whichever days it tells of.
     private static let beforeAllLetters = Date(timeIntervalSince1970: 0)
 
@@ -189,10 +196,10 @@ struct Notice: Sendable, Equatable {
         ).map(\.notice)
     }
 
-    /// What was said of children's changed lessons since a day, ended notices too; each lesson's in their order.
-    static func ofLessons(of children: [UUID], since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
+    /// Children's notices of one kind since a day, ended ones too, in the order of their versions.
+    static func of(_ children: [UUID], kind: Kind, since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
         try found(
-            "\(columns) where child_id = any(\(children)) and day >= \(day) and kind = \(Kind.lesson.rawValue) order by version, id",
+            "\(columns) where child_id = any(\(children)) and day >= \(day) and kind = \(kind.rawValue) order by version, id",
             in: transaction
         ).map(\.notice)
     }

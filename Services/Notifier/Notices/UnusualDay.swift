@@ -4,7 +4,7 @@ import Web
 
 /// A day on which a family cannot go by its habit.
 enum UnusualDay: Sendable, Equatable {
-    /// Other bells ring. `name` is the school's for them; nil says that they were announced and are called off.
+    /// Other bells ring. `name` is the school's for them; nil calls off the bells or day off that were announced.
     case bells(day: Day, name: String?, begins: TimeOfDay, ends: TimeOfDay)
     /// Holidays, or days off with their name. `eve` is the last school day before them; `back` is nil while the school
     /// has entered no later term.
@@ -31,7 +31,7 @@ extension Words {
         switch unusual {
         case .bells(let day, let name, let begins, let ends):
             let hours: String = tr("lessons from %@ to %@", begins.text, ends.text)
-            return "\(format.longDate(day)): \(hours) (\(name ?? tr("the usual bells again")))"
+            return "\(format.longDate(day)): \(hours) (\(name ?? tr("as usual again")))"
         case .holidays(let first, let last, let name, _, let back):
             let days: String = first == last ? format.date(first) : format.days(first, last)
             guard let name else {

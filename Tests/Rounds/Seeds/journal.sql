@@ -47,6 +47,10 @@ select put('gradebook_reminder', 'year', '2019', 'part', 'year');
 -- served: count(*) = 0 from stale_average where person_id = own()
 select put('stale_average');
 
+-- round WarnOfTermRisks fails in risk_check
+-- served: bool_and(due_at > '2021-01-01') from risk_check where class_id = own()
+select put('risk_check');
+
 -- round ContractRound fails in study_contract
 -- served: closed_on is not null from study_contract where id = own()
 select put('organisation'), put('programme', 'direction', 'arts', 'from_age', '5', 'until_age', '18', 'payment', 'certificate');

@@ -16,6 +16,10 @@ select put('alert', 'kind', 'marks', 'channel', 'push');
 -- served: count(*) = 0 from digest_due where person_id = own() and quiet_until = 'epoch'
 select put('contact', 'language', 'ru'), put('digest_due');
 
+-- round TellOfUnusualDays fails in unusual_days_told
+-- served: count(*) = 1 from unusual_days_told where school_id = own()
+select put('school_hours');
+
 -- round CountDownNominals fails in notice
 -- served: count(*) = 1 from notice where child_id = own()
 select put('child_certificate', 'year', '2026', 'is_shrinking', 'true', 'nominal_kopecks', '1200000');

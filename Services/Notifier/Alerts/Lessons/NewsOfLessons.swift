@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Notifies families of a lesson cancelled or moved for today or tomorrow, and of later changes to that lesson.
+/// Notifies families of a lesson cancelled or moved up to the next school day, and of later changes to that lesson.
 ///
 /// A child has at most one active notice for a lesson. A move between two days comes in the events of both, in any
 /// order: the second finds the notice of the first.
@@ -26,6 +26,8 @@ struct NewsOfLessons {
     private let changes: ChangesOfDay
     private let zone: SchoolZone
     private let now: Date
+    /// The class's next day with a lesson that is held.
+    private let nextSchoolDay: Day
     private var today: Day { zone.day(of: now) }
 
     /// Writes the notices and plans the alerts for changed days.
@@ -35,13 +37,21 @@ struct NewsOfLessons {
         for changes in days where changes.isNews || !changes.removed.isEmpty {
             // Two copies may have the two days of one move.
             try tx.execute("select pg_advisory_xact_lock(hashtext('lesson_news'), hashtext(\(changes.event.classID.text)))")
-            try NewsOfLessons(changes: changes, zone: try Directory.zone(of: changes.event.schoolID, in: tx), now: now).tell(in: tx)
+            let zone: SchoolZone = try Directory.zone(of: changes.event.schoolID, in: tx)
+            let next: Day? = try tx.first(
+                """
+                select day from class_day where class_id = \(changes.event.classID) and day > \(zone.day(of: now))
+                    and lessons @? '$[*] ? (@.isCancelled == false)'
+                order by day limit 1
+                """, as: Day.self)
+            let last: Day = next ?? zone.day(of: now) + WhatComes.reach
+            try NewsOfLessons(changes: changes, zone: zone, now: now, nextSchoolDay: last).tell(in: tx)
         }
     }
 
     private func tell(in tx: borrowing Transaction) throws {
         let pupils = try Directory.pupilIDs(ofClasses: [changes.event.classID], in: tx)
-        let earlier = try Notice.ofLessons(of: pupils, since: today - Self.memory, in: tx)
+        let earlier = try Notice.of(pupils, kind: .lesson, since: today - Self.memory, in: tx)
         let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
         let fresh = changes.added + changes.restored
         let groups = try fresh.allSatisfy { $0.groupID == nil } ? [:] : Directory.groups(beside: pupils, on: changes.event.day, in: tx)
@@ -49,13 +59,13 @@ struct NewsOfLessons {
         for child in pupils {
             for change in changes.removed where !fresh.contains(where: { $0.lessonID == change.lessonID }) {
                 let last = latest[Key(child: child, lesson: change.lessonID)]
-                if let last, !last.isEnded, last.lesson?.state == change.state { notices.append(ended(last)) }
+                if let last, !last.isEnded, last.lesson?.state == change.state { notices.append(last.ended(isOld: !changes.isNews)) }
             }
             for change in fresh {
                 let last = latest[Key(child: child, lesson: change.lessonID)]
                 if let last, !last.isEnded {
                     if last.lesson?.state == change.state { continue }
-                    notices.append(ended(last))
+                    notices.append(last.ended(isOld: !changes.isNews))
                 }
                 guard changes.isNews, change.groupID.map({ groups[child]?[$0] != nil }) ?? true else { continue }
                 if let told = notice(of: change, for: child, after: last) { notices.append(told) }
@@ -72,10 +82,10 @@ struct NewsOfLessons {
         LiveFeed.touch(notices.map(\.childID))
     }
 
-    /// Returns the notice of a change; nil if the lesson is over or after tomorrow, unless it corrects a live notice.
+    /// Returns the notice of a change; nil if the lesson is over or after the next school day, unless it corrects a live notice.
     private func notice(of change: ChangesOfDay.Change, for child: UUID, after last: Notice?) -> Notice? {
         func end(_ hour: LessonMove.Hour) -> Date { hour.endsAt.map { zone.date(hour.day, $0) } ?? zone.start(of: hour.day + 1) }
-        let isSoon = change.state != .restored && change.hours.contains { $0.day <= today + 1 && end($0) > now }
+        let isSoon = change.state != .restored && change.hours.contains { $0.day <= nextSchoolDay && end($0) > now }
         let corrected = last?.lesson.flatMap { $0.state != .restored && $0.staleAt > now ? $0 : nil }
         guard isSoon || corrected != nil else { return nil }
         let staleAt = (change.hours.map(end) + [corrected?.staleAt ?? now]).max() ?? now
@@ -86,12 +96,6 @@ struct NewsOfLessons {
         return Notice(
             id: .v7(at: now), childID: child, schoolID: changes.event.schoolID, day: today, at: now, audience: .family, topic: .diary,
             facts: .lesson(lesson), version: (last?.version ?? 0) + 2)
-    }
-
-    private func ended(_ notice: Notice) -> Notice {
-        Notice(
-            id: notice.id, childID: notice.childID, schoolID: notice.schoolID, day: notice.day, at: notice.at, audience: notice.audience,
-            topic: notice.topic, facts: notice.facts, version: notice.version + 1, isEnded: true, isOld: !changes.isNews)
     }
 
     private static func key(of notice: Notice) -> Key? { notice.lesson.map { Key(child: notice.childID, lesson: $0.id) } }

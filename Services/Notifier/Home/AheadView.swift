@@ -1,0 +1,44 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// «Впереди» on the home page: unusual days, then the control works that follow the next school day.
+struct AheadView: Encodable, Sendable {
+    struct Line: Encodable, Sendable {
+        /// Whom it concerns; nil where that is every child.
+        let names: String?
+        let text: String
+    }
+
+    let unusual: [Line]
+    let works: [Line]
+    /// Whether it stands above the children.
+    let leads: Bool
+
+    /// Nil when nothing lies ahead.
+    init?(_ days: [ChildDay], _ words: Words) {
+        let present: [ChildDay] = days.filter(\.isToday)
+        // Brothers and sisters share their holidays.
+        func lines(_ told: (ChildDay) -> [(day: Day, text: String)]) -> [Line] {
+            let all: [(day: Day, text: String, name: String)] = present.flatMap { child in
+                told(child).map { (day: $0.day, text: $0.text, name: child.name) }
+            }.sorted { $0.day < $1.day }
+            return all.map(\.text).withoutRepeats.map { text in
+                let names: [String] = all.filter { $0.text == text }.map(\.name).withoutRepeats
+                return Line(names: names.count == present.count ? nil : names.joined(separator: ", "), text: text)
+            }
+        }
+        let unusual: [Line] = lines { child in child.unusualDays.map { (day: $0.day, text: words.line($0)) } }
+        let works: [Line] = lines { child in
+            child.works.filter { $0.day != child.nextSchoolDay }.map { day, lesson in
+                let work: String = words.tr("class test: %@", words.subjectInSentence(lesson.subject))
+                return (day: day, text: "\(words.format.longDate(day)) — \(work)")
+            }
+        }
+        guard !unusual.isEmpty || !works.isEmpty else { return nil }
+        self.unusual = unusual
+        self.works = works
+        leads = !unusual.isEmpty
+    }
+}

@@ -1,0 +1,59 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// A child's next school day, with which the home page leads in the evening. Its homework is `KidBrief.homework`.
+struct NextDayView: Encodable, Sendable {
+    struct Lesson: Encodable, Sendable {
+        let time: String
+        let subject: String
+        let room: String?
+    }
+
+    /// Nil on a pupil's own page.
+    let name: String?
+    let date: String
+    let hours: String
+    /// Says that a note of absence covers the day.
+    let excused: String?
+    let changes: [String]
+    let works: [String]
+    /// Filled for the pupil alone.
+    let timetable: [Lesson]
+    /// Where the canteen says what the child eats on that day.
+    let mealsPath: String?
+
+    /// Nil until the child's own day is over: for a pupil with his lessons, for a parent not before the evening.
+    init?(_ day: ChildDay, _ words: Words) {
+        let time: TimeOfDay = day.zone.timeOfDay(of: day.now)
+        let lessons: [LessonSlot] = day.lessons.filter { !$0.isClub }
+        guard day.isToday, let next = day.comes.nextDay, lessons.allSatisfy({ $0.endsAt <= time }),
+            time >= WhatComes.evening || day.sharing.isPupil || day.timetable.isEmpty
+        else { return nil }
+        let told: String = words.hours(of: next)
+        name = day.sharing.isPupil ? nil : day.name
+        date = words.format.date(next.day)
+        hours = told.prefix(1).uppercased() + told.dropFirst()
+        excused = next.isExcused ? words.tr("There is a note of absence for this day") : nil
+        changes = words.changes(in: day.comes)
+        works = next.works.map { words.tr("class test: %@", words.subjectInSentence($0.subject)) }.withoutRepeats
+        timetable = (day.sharing.isPupil ? next.timetable : []).map {
+            Lesson(time: "\($0.startsAt.text)–\($0.endsAt.text)", subject: $0.subject, room: $0.room.map(words.room))
+        }
+        let eats: Bool = day.sharing.meals && day.modules.has(.canteen) && !next.isExcused
+        mealsPath =
+            eats ? Routes.address("/canteen/children/{child}/meals-in-short", day.child.id, query: ["day": next.day]) : nil
+    }
+
+    /// «Завтра», «Понедельник»; nil unless a child's next day is shown.
+    static func heading(of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> String? {
+        let shown: [ChildDay] = children.filter { _, kid in kid.brief.nextDay != nil }.map { day, _ in day }
+        guard let first = shown.first, let next = first.nextSchoolDay else { return nil }
+        guard children.allSatisfy({ day, _ in (day.nextSchoolDay ?? next) == next }) else {
+            return words.tr("The next school day")
+        }
+        return next == first.day + 1 ? words.tr("Tomorrow") : words.format.weekdayTitle(next)
+    }
+}

@@ -1,0 +1,38 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The teacher whom a link to a new message names by what he is to a child, so that it holds when teachers change.
+struct WantedTeacher: Inputs {
+    let child = Input.identifier("child").optional
+    /// The subject that he teaches; the class teacher stands in where nobody does.
+    let taught = Input.line("taught", maximumLength: 200).optional
+    let classTeacher = Input.tick("classTeacher")
+
+    /// The keys of the recipients to tick. The page ticks only those whom its reader may write to.
+    func recipients(for visit: Visit, in tx: borrowing Transaction) throws -> [String] {
+        let sent = visit.queryReader
+        let subject: String? = sent[taught]
+        guard subject != nil || sent[classTeacher] == true, let id: UUID = sent[child],
+            visit.viewer.children.contains(where: { $0.id == id }), let record = try Directory.child(id, in: tx),
+            let home = record.classID
+        else { return [] }
+        var people: [UUID] = []
+        if let subject {
+            let groups: [UUID: String] = try Directory.groups(beside: [id], on: visit.today, in: tx)[id] ?? [:]
+            people = try Directory.teachers(of: [home] + groups.keys, on: visit.today, in: tx).values.joined()
+                .filter { $0.subject == subject }.map(\.personID)
+        }
+        if people.isEmpty {
+            people = try tx.rows(
+                """
+                select person_id from \(Directory.rolesHeld) held
+                where school_id = \(record.schoolID) and class_id = \(home) and role = \(Role.classTeacher.rawValue)
+                """, as: UUID.self)
+        }
+        return people.map { Recipient(Audience(.teachers, home), $0).key }
+    }
+}
