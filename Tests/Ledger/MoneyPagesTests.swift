@@ -307,6 +307,31 @@ import Web
         }
     }
 
+    @Test("AC-06, AC-07: a pupil sees what he may still spend today only while a parent allows it") func leftToday() async throws {
+        try await story { cabinet in
+            let school = cabinet.school
+            try await school.topUp(school.masha, 300)
+            let mother = try await cabinet.mother()
+            let masha = try await cabinet.reader(school.masha, isPupil: true)
+            let home: String = "/ledger/children/\(school.masha.text)"
+            func left() async throws -> String {
+                let seen = try await masha.get("/ledger/left-today")
+                #expect(seen.status == .ok)
+                return seen.body
+            }
+            #expect(try await masha.post("\(home)/left-today", ["shown": "yes"]).status == .notFound)
+            #expect(try await left().isEmpty)
+            #expect(try await mother.post("\(home)/left-today", ["shown": "yes"]).status == .seeOther)
+            #expect(try await mother.get("\(home)/limit").body.contains("Скрыть сумму"))
+            for (limit, sum) in [("", "300"), ("120", "120"), ("500", "300")] {
+                #expect(try await mother.post("\(home)/limit", ["limit": limit]).status == .seeOther)
+                #expect(try await left().contains("<b>\(sum)\u{a0}₽</b>"))
+            }
+            #expect(try await mother.post("\(home)/left-today", ["shown": "no"]).status == .seeOther)
+            #expect(try await left().isEmpty)
+        }
+    }
+
     /// Reads a sheet with nothing but what every Python has: the cells of each row, joined by a bar.
     private static let reader = """
         import sys, zipfile, xml.etree.ElementTree as tree

@@ -96,11 +96,11 @@ struct SchoolOfTests: Sendable {
     /// A moment before the end of the day it is: every letter of the day is due.
     var evening: Date { SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight) }
 
-    /// The service's pages at 12:47.
-    func withClient<T: Sendable>(_ body: @escaping @Sendable (TestClient) async throws -> T) async throws -> T {
+    /// The service's pages, at 12:47 unless a moment is named.
+    func withClient<T: Sendable>(at now: Date? = nil, _ body: @escaping @Sendable (TestClient) async throws -> T) async throws -> T {
         let parts = try await parts
         let router = Router()
-        let moment = at(12, 47)
+        let moment = now ?? at(12, 47)
         WebHost(pages: parts.pages, database: database, publicAddress: parts.publicAddress, logger: Logger(label: "test"), clock: { moment })
             .register(NotifierService.routes(parts), on: router)
         return try await Application(router: router).test(.router) { try await body($0) }

@@ -13,7 +13,7 @@ struct SpendingForPupil: Encodable, Sendable {
     let sum: String
 
     static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
-        book.get("/ledger/children/{child}/left-today", .seePurchases, about: .child(parameter: "child")) { visit in
+        book.get("/ledger/left-today", .seePurchases, about: .oneself) { visit in
             let left: Money? = try await left(for: visit, database)
             let text: String? = left.flatMap {
                 pages.render(SpendingForPupil(sum: visit.money($0)), template: "limit/left", language: visit.language)
@@ -31,8 +31,8 @@ struct SpendingForPupil: Encodable, Sendable {
     }
 
     private static func left(for visit: Visit, _ database: Database) async throws -> Money? {
-        let child: UUID = try visit.uuid("child")
-        guard visit.viewer.isPupil, visit.viewer.personID == child else { return nil }
+        let child: UUID = visit.viewer.personID
+        guard visit.viewer.isPupil else { return nil }
         return try await database.read { tx -> Money? in
             guard try isAllowed(to: child, in: tx), let account = try tx.account(of: child, at: visit.now), account.isOpen
             else { return nil }

@@ -79,7 +79,7 @@ extension KidBrief {
         let caption = words.caption(of: day)
         nextDay = NextDayView(day, words)
         let spends: Bool = day.isToday && day.sharing.isPupil && day.modules.has(.wallet)
-        spendingPath = spends ? Routes.address("/ledger/children/{child}/left-today", id) : nil
+        spendingPath = spends ? "/ledger/left-today" : nil
         isLive = day.isToday
         line = isEmpty ? nil : drawn.shortSVG(label: caption.isEmpty ? dayInWords : "\(caption). \(dayInWords)", caption: caption)
         nextLesson = (isEmpty ? day.next : nil).map { next in

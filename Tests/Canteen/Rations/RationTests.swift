@@ -124,6 +124,9 @@ import Web
             #expect(gone.status == .unprocessableContent && gone.body.contains("Такого рациона в меню больше нет."))
             #expect(try await teacher.post(path, ["class": "5-11 классы|", field: ""]).status == .seeOther)
             #expect(try await counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
+            let short: String = "/canteen/children/\(canteen.masha.text)/meals-in-short?day="
+            #expect(try await counter.mother().get(short + canteen.today.iso).body.contains("Борщ"))
+            #expect(try await counter.mother().get(short + (canteen.today + 30).iso).body.isEmpty)
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let all = try await cook.get("/canteen/rations")
             PagesTests.isWhole(all)

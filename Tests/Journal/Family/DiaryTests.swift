@@ -96,6 +96,9 @@ import Web
             var days: [String] = []
             for day in 21...27 { days.append(try await mother.get("\(short)?day=2026-11-\(day)").body) }
             #expect(days.filter { !$0.isEmpty }.map { $0.contains("§ 13") && $0.contains("✓ сделано") } == [true])
+            #expect(days.allSatisfy { !$0.contains("<form") })
+            #expect(try await masha.get("\(short)?day=2026-11-25").body.contains("aria-checked=\"true\""))
+            #expect(try await masha.post(tick, ["done": "1", "place": "home"]).location == "/notifier/home#set-\(school.masha.text)")
             // Nobody does it for him, and nobody ticks what was not given to him.
             #expect(try await mother.post(tick, ["done": "0"]).status == .notFound)
             let egor = try await school.reader(school.egor, client, isPupil: true)

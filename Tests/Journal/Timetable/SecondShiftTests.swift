@@ -1,0 +1,65 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Tables
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+/// 7 «Б» learns in the second shift, and 5 «А» in the first.
+@Suite("The second shift", .database(JournalService.migrations)) struct SecondShiftTests {
+    private let school: School = School()
+    private let early: UUID = .v7()
+    private let friday: Day = SchoolZone.moscow.day(of: School.noon)
+
+    private func open() async throws {
+        try await school.open()
+        try await school.database.transaction { [school, early] tx in
+            try Directory.apply([Told(ClassChanged(classID: early, schoolID: school.school, version: 1, grade: 5, letter: "А"))], in: tx)
+            let bells: [Int: SchoolBells.Bell] = Dictionary(
+                uniqueKeysWithValues: [(1, 12), (2, 14), (3, 15), (4, 16)].map { number, hour in
+                    let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: hour * 60 + 30)
+                    return (number, SchoolBells.Bell(starts: starts, ends: starts.adding(minutes: 45)))
+                })
+            try SchoolBells.replace(.init(shift: 2), with: bells, school: school.school, in: tx)
+            try tx.execute("insert into class_shift (school_id, class_id, shift) values (\(school.school), \(school.schoolClass), 2)")
+        }
+    }
+
+    @Test("LS-8, LS-12: imported records, clashes and a day's lesson numbers go by the class's own bells") func bells() async throws {
+        try await open()
+        try await school.database.read { [school, early, friday] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
+            let time = try ListedTime(School.noon, timetable, in: tx)
+            let ends: [String] = [school.schoolClass, early].map {
+                SchoolZone.moscow.timeOfDay(of: time.of(3, of: $0, on: friday - 7)).text
+            }
+            #expect(ends == ["16:15", "11:15"] && timetable.numbers == [1, 2, 3, 4])
+            #expect(!timetable.overlap((3, [early]), (3, [school.schoolClass]), onEvery: 5))
+            #expect(timetable.overlap((4, [early]), (1, [school.schoolClass]), onEvery: 5))
+        }
+    }
+
+    @Test("LS-8: a short day is published for the classes whose bells it moves, until it is over") func shortDay() async throws {
+        try await open()
+        let short = SchoolBells.Bell(starts: TimeOfDay.midnight.adding(minutes: 840), ends: TimeOfDay.midnight.adding(minutes: 870))
+        try await school.database.transaction { [school, friday] tx in
+            let variant: UUID = try BellVariant.found("Короткий день", [2: [3: short]], school: school.school, in: tx)
+            try tx.execute("insert into short_day (school_id, day, variant_id) values (\(school.school), \(friday), \(variant))")
+        }
+        let told = ChangedBells(day: friday, name: "Короткий день", classIDs: [school.schoolClass])
+        for (days, expected) in [(0, [told]), (1, nil)] as [(Double, [ChangedBells]?)] {
+            let hours: [SchoolHoursChanged] = try await school.database.transaction { [school] tx in
+                try AnnounceClassDays(school: school.school).run(at: School.noon + days * 86_400, in: tx, outbox: school.outbox)
+                return try PublishSchoolHours.page(after: nil, limit: 2, in: tx)
+            }
+            #expect(hours.map(\.changedBells) == [expected])
+        }
+    }
+}

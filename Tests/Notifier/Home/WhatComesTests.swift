@@ -1,0 +1,218 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Notifier
+
+/// It is Friday, 20 November 2026. Маша and Егор are in one class; the aunt reads no diary.
+@Suite("What comes", .database(NotifierService.migrations)) struct WhatComesTests {
+    private let school: SchoolOfTests = SchoolOfTests()
+    private var friday: Day { school.day }
+
+    private func at(_ day: Day, _ hour: Int, _ minute: Int = 0) -> Date {
+        SchoolZone.moscow.date(day, TimeOfDay.midnight.adding(minutes: hour * 60 + minute))
+    }
+
+    /// Algebra with a control work, history and music, an hour apart.
+    private func publish(
+        _ day: Day, _ version: Int64 = 1, from hour: Int = 8, minutes: Int = 45, cancelled: Set<Int> = []
+    ) async throws {
+        let lessons: [LessonSlot] = ["Алгебра", "История", "Музыка"].enumerated().map { index, subject in
+            let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: (hour + index) * 60)
+            return LessonSlot(
+                lessonID: .derived(from: school.schoolClass, "\(day) \(index)"), number: index + 1, startsAt: starts,
+                endsAt: starts.adding(minutes: minutes), subject: subject, room: "2\(index)",
+                isCancelled: cancelled.contains(index + 1), isClub: false, work: index == 0 ? "Дроби" : nil,
+                insteadOf: index == 2 ? "Труд" : nil)
+        }
+        let event = ClassDayChanged(
+            classDayID: .v7(), classID: school.schoolClass, schoolID: school.school, day: day, version: version,
+            lessons: lessons)
+        let now: Date = at(friday, 15)
+        try await school.database.transaction { try NotifierHearings.remember(days: [Received(event)], at: now, in: $0) }
+    }
+
+    private func calendar(
+        _ version: Int64, holidays: ClosedRange<Day>? = nil, dayOff: Day? = nil, short: Day? = nil
+    ) async throws {
+        let ends: [(Day, Day)] =
+            holidays.map { [(friday - 40, $0.lowerBound - 1), ($0.upperBound + 1, friday + 90)] } ?? [(friday - 40, friday + 90)]
+        let days = SchoolDaysChanged(
+            schoolID: school.school, version: version, terms: ends.map { TermDays(first: $0, last: $1) },
+            daysOff: dayOff.map { [$0] } ?? [])
+        let free: [SchoolHolidays?] = [
+            holidays.map { SchoolHolidays(first: $0.lowerBound, last: $0.upperBound) },
+            dayOff.map { SchoolHolidays(first: $0, last: $0, name: "Мороз") },
+        ]
+        let hours = SchoolHoursChanged(
+            schoolID: school.school, version: version, bells: [], holidays: free.compactMap(\.self),
+            changedBells: short.map { [ChangedBells(day: $0, name: "Уроки по 30 минут", classIDs: [school.schoolClass])] })
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(days)], in: tx)
+            try WhatSchoolsTell.remember(hours: [Received(hours)], in: tx)
+        }
+    }
+
+    private func home(_ reader: UUID, at now: Date) async throws -> String {
+        let page: String = try await school.withClient(at: now) { [school] in
+            try await school.get($0, "/notifier/home", reader).1
+        }
+        return page.replacing("\u{A0}", with: " ")
+    }
+
+    /// Runs the round twice, and returns what it newly told of Маша.
+    private func told(at now: Date) async throws -> [String] {
+        let round = TellOfUnusualDays(database: school.database, logger: Logger(label: "test"))
+        try await round.tell(at: now)
+        #expect(try await round.tell(at: now) == 0)
+        let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let notices: [Notice] = try await school.database.read { [school] in
+            try Notice.of([school.masha], kind: .unusualDay, since: school.day - 1, in: $0)
+        }
+        return notices.filter { $0.at == now && !$0.isEnded }.map {
+            words.line($0, isWoman: true, showsMoney: false).replacing("\u{A0}", with: " ")
+        }
+    }
+
+    private func mailed() async throws -> Int {
+        try await school.database.rows(
+            "select notice_id from alert where channel = 'email' and child_id = \(school.masha)", as: UUID.self
+        ).count
+    }
+
+    @Test("holidays lead «Впереди» once for both children, and they and the first day back are told on their eves")
+    func holidays() async throws {
+        try await school.open()
+        try await calendar(1, holidays: (friday + 1)...(friday + 9))
+        let text: String = "Каникулы 21–29 ноября, в школу 30 ноября"
+        let page: String = try await home(school.mother, at: at(friday, 12))
+        #expect(page.ranges(of: text).count == 1 && page.contains(/(?s)Впереди.*Каникулы.*<article/))
+        #expect(try await told(at: at(friday, 16, 59)) == [])
+        #expect(try await told(at: at(friday, 17)) == [text])
+        #expect(try await mailed() == 0, "the evening's letter is still to come")
+        try await publish(friday + 10, from: 14)
+        for ahead in 1...8 { #expect(try await told(at: at(friday + ahead, 18)) == []) }
+        let back: String = "Понедельник, 30 ноября: в школу после каникул, уроки с 14:00"
+        #expect(try await home(school.mother, at: at(friday + 5, 12)).contains(back))
+        #expect(try await told(at: at(friday + 9, 19, 30)) == [back])
+        #expect(try await mailed() == 1, "the evening's letter has gone")
+        #expect(try await told(at: at(friday + 10, 7)) == [])
+        #expect(try await !home(school.mother, at: at(friday + 10, 7)).contains("каникул"))
+    }
+
+    @Test("LS-8: a short day is told with the class's own hours, and so is its end") func shortDay() async throws {
+        try await school.open()
+        let monday: Day = friday + 3
+        try await publish(monday, from: 14, minutes: 30)
+        try await calendar(1, short: monday)
+        let text: String = "Понедельник, 23 ноября: уроки с 14:00 до 16:30 (Уроки по 30 минут)"
+        for moment in [at(friday, 12), at(monday, 16)] { #expect(try await home(school.aunt, at: moment).contains(text)) }
+        #expect(try await !home(school.mother, at: at(monday, 17)).contains(text))
+        #expect(try await told(at: at(monday - 1, 17)) == [text])
+        #expect(try await told(at: at(monday, 6)) == [])
+        try await publish(monday, 2, from: 14)
+        try await calendar(2)
+        #expect(try await told(at: at(monday, 7)) == ["Понедельник, 23 ноября: уроки с 14:00 до 16:45 (снова как обычно)"])
+        #expect(try await mailed() == 1)
+        #expect(try await told(at: at(monday, 17)) == [])
+    }
+
+    @Test("a day off that is declared after its eve is told at once; a free Saturday is no news") func dayOff() async throws {
+        try await school.open()
+        try await calendar(1, dayOff: friday + 1)
+        #expect(try await told(at: at(friday, 18)) == [])
+        try await calendar(2, dayOff: friday + 3)
+        #expect(try await told(at: at(friday + 2, 11)) == ["23 ноября уроков нет: Мороз"])
+        #expect(try await told(at: at(friday + 3, 8)) == [])
+    }
+
+    @Test("BY-13: on Friday Monday is tomorrow, and Tuesday is not") func monday() async throws {
+        try await school.open()
+        for ahead in 3...4 { try await publish(friday + ahead) }
+        try await publish(friday + 4, 2, cancelled: [1])
+        #expect(try await mailed() == 0)
+        try await publish(friday + 3, 2, cancelled: [1])
+        #expect(try await mailed() == 1)
+    }
+
+    @Test("AC-06: in the evening home leads with the next school day; the pupil has times and rooms") func evening() async throws {
+        try await school.open()
+        for ahead in 3...4 { try await publish(friday + ahead, cancelled: [2]) }
+        try await school.database.execute(
+            """
+            insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+            values (\(UUID.v7()), \(school.schoolClass), \(friday), 1, 'Алгебра', '№ 231', 1)
+            """)
+        #expect(try await !home(school.mother, at: at(friday, 16)).contains("home-next"))
+        let page: String = try await home(school.mother, at: at(friday, 19))
+        let next: Substring = try #require(page.firstMatch(of: /(?s)home-next.*?<article/)).output
+        let texts: [String] = [
+            ">Понедельник</h2>", "Уроки с 8:00 до 10:45", "Отменён 2-й урок: История", "Замена на 3-м уроке: Труд → Музыка",
+            "контрольная: алгебра", "№ 231", "/meals-in-short?day=2026-11-23",
+        ]
+        for text in texts { #expect(next.contains(text), "\(text)") }
+        #expect(page.contains("Вторник, 24 ноября — контрольная: алгебра") && !page.contains("left-today"))
+        #expect(page.ranges(of: "id=\"set-\(school.masha.text)\"").count == 1 && !page.contains("home-lessons"))
+        let own: String = try await home(school.masha, at: at(friday, 13))
+        #expect(own.contains("<time>10:00–10:45</time> <span>Музыка</span> <small>кабинет 22</small>"))
+        #expect(own.contains("/ledger/left-today") && !own.contains("412,50"))
+        let aunt: String = try await home(school.aunt, at: at(friday + 2, 10))
+        #expect(aunt.contains(">Завтра</h2>") && aunt.contains("Уроки с 8:00 до 10:45"))
+        for text in ["№ 231", "Отменён", "контрольная", "meals-in-short"] { #expect(!aunt.contains(text), "\(text)") }
+        // The second shift is still at school.
+        try await publish(friday, 2, from: 17)
+        #expect(try await !home(school.mother, at: at(friday, 19)).contains("home-next"))
+        #expect(try await home(school.mother, at: at(friday, 20)).contains("home-next"))
+    }
+
+    @Test("FM-3: a period at risk is news once, waits at home for the parents alone, and ends in silence") func risk() async throws {
+        try await school.open()
+        func hear(_ subject: String, _ version: Int64, figure: Int = 233, isQuiet: Bool = false, ended: Bool = false) async throws {
+            let event = TermRiskChanged(
+                riskID: .derived(from: school.masha, subject), version: version, personID: school.masha,
+                schoolID: school.school, subject: subject, period: "2 четверть", lastDay: friday + 38, cause: .lowAverage,
+                figure: figure, day: friday - 1, at: at(friday - 1, 10), isQuiet: isQuiet, ended: ended)
+            try await school.database.transaction { try NewsOfTermRisks.tell([Received(event)], in: $0) }
+        }
+        func news() async throws -> [Date] {
+            try await school.database.rows("select changed_at from notice where changed_at > 'epoch'", as: Date.self)
+        }
+        try await hear("Алгебра", 1)
+        let first: [Date] = try await news()
+        try await hear("Алгебра", 2, figure: 205)
+        let page: String = try await home(school.mother, at: at(friday, 12))
+        #expect(page.contains("алгебра — пока выходит «2» <small>средний балл 2,05; 2"))
+        for reader in [school.masha, school.aunt] { #expect(try await !home(reader, at: at(friday, 12)).contains("выходит")) }
+        for subject in ["История", "Музыка"] { try await hear(subject, 1, isQuiet: true) }
+        #expect(try await home(school.mother, at: at(friday, 12)).contains("по 3 предметам <small>алгебра, история, музыка"))
+        try await hear("Алгебра", 3, ended: true)
+        #expect(try await !home(school.mother, at: at(friday, 12)).contains("алгебра — пока"))
+        try await hear("Алгебра", 4)
+        #expect(try await news() == first && first.count == 1)
+    }
+
+    @Test("«Написать учителю» ticks who teaches the child the subject, or else the class teacher") func teacher() async throws {
+        let town = TalkingSchool(seed: 5800)
+        try await town.story { browsers in
+            let mother = try await browsers.of(town.mother(0))
+            func ticked(_ subject: String, of child: UUID) async throws -> [String] {
+                let sections = try await mother.json(TermRisk.addressOfTeacher(of: subject, to: child))["school"]
+                let people: [[String: Any]] = (sections as? [[String: Any]] ?? []).flatMap { $0["people"] as? [[String: Any]] ?? [] }
+                return people.filter { $0["isTicked"] as? Bool == true }.compactMap {
+                    ($0["value"] as? String).map { String($0.suffix(36)) }
+                }
+            }
+            #expect(try await ticked("Алгебра", of: town.pupil(0).id) == town.lessons[0].teachers.map(\.personID.text))
+            #expect(try await ticked("Химия", of: town.pupil(0).id) == [town.person(.classTeacher).id.text])
+            #expect(try await ticked("Алгебра", of: town.pupil(1).id) == [])
+        }
+    }
+}
