@@ -47,6 +47,15 @@ struct Card: Sendable, Equatable {
         (try candidates(for: [number], in: transaction)[number.low16] ?? []).filter { $0.number.matches(number) }
     }
 
+    /// Those of these blocked cards that their holder has blocked himself, and nobody after him.
+    static func blockedByHolder(among cards: [Card], in transaction: borrowing Transaction) throws -> Set<UUID> {
+        let blocked: [UUID] = cards.filter { $0.status == .blocked }.map(\.id)
+        guard !blocked.isEmpty else { return [] }
+        return Set(
+            try transaction.rows(
+                "select id from card where id = any(\(blocked)) and blocked_by_holder_in = version", as: UUID.self))
+    }
+
     /// Whose card it is; nil when there is no such card.
     static func person(of id: UUID, in transaction: borrowing Transaction) throws -> UUID? {
         try transaction.first("select person_id from card where id = \(id)", as: UUID.self)

@@ -9,6 +9,8 @@ struct ChangeCard {
     let status: CardStatus
     /// Whether the family or the pupil asks for the change. They cannot change a card that the school has blocked.
     var isByFamily = false
+    /// The pupil who asks for it; nil for an adult. He cannot undo a block that is not his own.
+    var pupil: UUID?
 
     /// Applies the change and returns the card as it is now; nil when there is no such card.
     @discardableResult
@@ -18,8 +20,17 @@ struct ChangeCard {
         // A temporary card that was lost ends for whoever had it; it is away until somebody brings it.
         let wanted = card.kind == .temporary && status == .blocked ? .ended : status
         guard card.status != .ended, !(isByFamily && card.isBlockedBySchool) else { return card }
+        if pupil != nil, card.status == .blocked {
+            let isOwnBlock: Bool = try !Card.blockedByHolder(among: [card], in: transaction).isEmpty
+            guard isOwnBlock, wanted != .blocked else { return card }
+        }
+        let ownBlock: SQL = pupil == card.personID && wanted == .blocked ? "version + 1" : "null"
         // Also when the school blocks what was lost: from then on it is the school's to open.
-        try transaction.execute("update card set is_lost = \(isByFamily && wanted == .blocked) where id = \(card.id)")
+        try transaction.execute(
+            """
+            update card set is_lost = \(isByFamily && wanted == .blocked), blocked_by_holder_in = \(ownBlock)
+            where id = \(card.id)
+            """)
         guard card.status != wanted else { return try Card.card(card.id, in: transaction) }
         try transaction.execute(
             """

@@ -142,9 +142,21 @@ import Web
             #expect(try await school.database.rows("select status from card", as: String.self) == ["blocked"])
             let masha = try await school.browser(client, school.masha)
             let own = try await masha.get("/access/security").body
-            let found = String(try #require(own.firstMatch(of: /action="([^"]*\/found)"/)).output.1)
+            #expect(!own.contains("/found") && own.contains("могут только родители или школа"))
+            let found: String = lost.replacing("/lost", with: "/found")
+            // Blocking it once more does not make the block her own.
+            #expect(try await masha.post(lost).status == .seeOther)
+            #expect(try await masha.post(found).location == "/access/security?done=parent")
+            #expect(try await school.database.rows("select status from card", as: String.self) == ["blocked"])
+            #expect(try await mother.post(found).location == "/access/security?done=opened")
+
+            for _ in 1...2 { #expect(try await masha.post(lost).location == "/access/security?done=blocked") }
+            #expect(try await masha.get("/access/security").body.contains(found))
             #expect(try await masha.post(found).location == "/access/security?done=opened")
             #expect(try await school.database.rows("select status from card", as: String.self) == ["active"])
+
+            for reader in [masha, mother] { #expect(try await reader.post(lost).status == .seeOther) }
+            #expect(try await masha.post(found).location == "/access/security?done=parent")
         }
     }
 

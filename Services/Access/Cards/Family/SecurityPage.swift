@@ -11,9 +11,11 @@ struct SecurityPage: Page {
         let number: String
         let kind: String
         let state: Tag
-        /// The URL that blocks or unblocks the card; nil for a read-only viewer, and when the school has blocked it.
+        /// The URL that blocks or unblocks the card; nil for a read-only viewer, and for a block that he cannot undo.
         let address: String?
         let button: String
+        /// Why the pupil cannot unblock it.
+        let note: String?
     }
 
     struct Kid: Encodable, Sendable, Equatable {
@@ -34,7 +36,7 @@ struct SecurityPage: Page {
 
 extension SecurityPage {
     enum Done: String, CaseIterable {
-        case blocked, opened, later, school
+        case blocked, opened, later, school, parent
 
         fileprivate func words(_ visit: Visit) -> String {
             switch self {
@@ -42,6 +44,7 @@ extension SecurityPage {
             case .opened: visit.tr("The card opens doors again.")
             case .later: visit.tr("The card opens doors again when the temporary one is back at the school.")
             case .school: visit.tr("The school has blocked this card, and only the school opens it again.")
+            case .parent: visit.tr("Only a parent or the school can unblock this card.")
             }
         }
     }
@@ -54,9 +57,11 @@ extension SecurityPage {
             let own = viewer.isPupil ? try Directory.children([viewer.personID], in: tx) : []
             let children = try own + Directory.children(of: viewer, .seeCards, at: visit.now, in: tx).filter { $0.id != viewer.personID }
             let theirs = try Directory.children(of: viewer, .blockCards, at: visit.now, in: tx)
+            let cards: [UUID: [Card]] = try Card.open(of: children.map(\.id), in: tx)
+            let lost: [Card] = own.flatMap { cards[$0.id] ?? [] }.filter { $0.status == .blocked && $0.isLost }
             return (
-                children: children.filter { !$0.hasLeft }, mayBlock: Set((own + theirs).map(\.id)),
-                cards: try Card.open(of: children.map(\.id), in: tx)
+                children: children.filter { !$0.hasLeft }, mayBlock: Set((own + theirs).map(\.id)), cards: cards,
+                ofParents: try Set(lost.map(\.id)).subtracting(Card.blockedByHolder(among: lost, in: tx))
             )
         }
         title = visit.tr("Security")
@@ -66,7 +71,10 @@ extension SecurityPage {
             return Kid(
                 head: KidHead(
                     id: "kid-\(child.id.text)", name: child.name?.given ?? child.pupilCode, className: child.className?.text, state: nil),
-                accent: child.accent.rawValue, cards: cards.map { Row($0, mayBlock: read.mayBlock.contains(child.id), visit) },
+                accent: child.accent.rawValue,
+                cards: cards.map {
+                    Row($0, mayBlock: read.mayBlock.contains(child.id), needsParent: read.ofParents.contains($0.id), visit)
+                },
                 hasCards: !cards.isEmpty)
         }
         isEmpty = kids.isEmpty
@@ -75,14 +83,15 @@ extension SecurityPage {
 }
 
 extension SecurityPage.Row {
-    fileprivate init(_ card: Card, mayBlock: Bool, _ visit: Visit) {
+    fileprivate init(_ card: Card, mayBlock: Bool, needsParent: Bool, _ visit: Visit) {
         number = card.written ?? card.number.text
         kind = visit.tr(card.kind.english)
         state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr("opens doors"))
         let isBlocked = card.status == .blocked
         let action =
             isBlocked ? Routes.address("/access/cards/{card}/found", card.id) : Routes.address("/access/cards/{card}/lost", card.id)
-        address = mayBlock && !card.isBlockedBySchool ? action : nil
+        note = needsParent ? SecurityPage.Done.parent.words(visit) : nil
+        address = mayBlock && !card.isBlockedBySchool && !needsParent ? action : nil
         button = isBlocked ? visit.tr("Unblock") : visit.tr("Lost: block it")
     }
 }
