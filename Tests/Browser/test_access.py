@@ -38,16 +38,15 @@ def test_what_is_wrong_at_registration_stands_beside_its_field(visitor, demo, gu
     page.get_by_label("Придумайте логин").fill("ab")
     page.get_by_label("Придумайте пароль").fill("12345678")
     page.get_by_label("Пароль ещё раз").fill("87654321")
-    page.get_by_label("Дети").fill("AAAA-BBBB")
     page.get_by_label("Я согласен на обработку моих персональных данных").check()
     # The browser finds these before anything is sent.
     register = page.get_by_role("button", name="Зарегистрироваться")
     register.click()
-    assert page.locator("input:invalid").evaluate_all("fields => fields.map(field => field.name)") == ["login", "repeated", "phone", "email"]
+    assert page.locator("input:invalid").evaluate_all("fields => fields.map(field => field.name)") == ["login", "repeated", "contact"]
     expect(page.locator("[aria-invalid]")).to_have_count(0)
     page.locator("main form").evaluate("form => form.noValidate = true")
     register.click()
-    for label in ("Придумайте логин", "Придумайте пароль", "Мобильный телефон", "Электронная почта", "Дети"):
+    for label in ("Придумайте логин", "Придумайте пароль", "Мобильный телефон или эл. почта"):
         field = page.get_by_label(label)
         expect(field).to_have_attribute("aria-invalid", "true")
         beside = page.locator(f"#{field.get_attribute('aria-describedby').split()[-1]}")
@@ -58,9 +57,7 @@ def test_what_is_wrong_at_registration_stands_beside_its_field(visitor, demo, gu
     page.get_by_label("Придумайте логин").fill(f"nina-{uuid.uuid4().hex[:6]}")
     page.get_by_label("Придумайте пароль").fill(PASSWORD)
     page.get_by_label("Пароль ещё раз").fill(PASSWORD + "1")
-    page.get_by_label("Мобильный телефон").fill("+7 912 345-67-80")
-    page.get_by_label("Электронная почта").fill("nina@example.org")
-    page.get_by_label("Дети").fill("")
+    page.get_by_label("Мобильный телефон или эл. почта").fill("+7 912 345-67-80")
     page.locator("main form").evaluate("form => form.noValidate = true")
     register.click()
     expect(page.get_by_label("Пароль ещё раз")).to_have_attribute("aria-invalid", "true")

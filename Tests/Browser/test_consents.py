@@ -152,9 +152,11 @@ def test_a_consent_that_was_taken_back_ends_the_letters(visitor, demo, guardian)
     assert told == []
     page.goto("/")
     expect(unfold(page).get_by_text("на обработку данных: вы")).to_be_visible()
-    agrees("profile", mother.id)
-    for child in mother.children:
-        agrees(f"children/{child.id}", child.id)
+    page.get_by_role("link", name="Открыть согласия").click()
+    with page.expect_navigation():
+        page.get_by_role("button", name="Дать согласие и получать письма").click()
+    for person in [mother, *mother.children]:
+        stands(person.id, "t")
     assert evening() == (["sent"], letters + 1)
     page.goto("/identity/profile/consents")
     decides(page, "Обработка персональных данных", "Отозвать")

@@ -47,13 +47,16 @@ def test_another_adult_sees_what_he_was_given_until_it_is_taken_away(visitor, de
     page.get_by_label("Кого вы приглашаете").fill("бабушка")
     submit(page, "Создать приглашение")
     code = page.locator(".sheet-number").inner_text().strip()
+    assert f"registration?code={code.replace('-', '')}" in page.get_by_label("Сообщение со ссылкой").input_value()
+    page.get_by_role("button", name="Скопировать").click()
+    expect(page.locator("[data-invitation]").get_by_role("status")).to_contain_text(re.compile("[Сс]копир"))
     # Sheets lie around: no surname.
     assert child.surname not in page.locator(".sheet").inner_text()
     grandmother = visitor(size=PHONE)
     other, login = grandmother.page, f"nina-{uuid.uuid4().hex[:6]}"
     other.goto(f"/identity/registration?code={code}")
     for label, text in (("Фамилия", "Орлова"), ("Имя", "Нина"), ("Придумайте логин", login), ("Придумайте пароль", PASSWORD),
-                        ("Пароль ещё раз", PASSWORD), ("Мобильный телефон", "+7 912 345-67-81"), ("Электронная почта", f"{login}@example.org")):
+                        ("Пароль ещё раз", PASSWORD), ("Мобильный телефон или эл. почта", f"{login}@example.org")):
         other.get_by_label(label, exact=True).fill(text)
     other.get_by_label("Я согласен на обработку моих персональных данных").check()
     submit(other, "Зарегистрироваться")

@@ -23,7 +23,7 @@ NO_PAGE = re.compile(r"\.\w+$|-example$|/kept$|/files?/|sign-out|renewal|gosuslu
 PAGES = {
     "guardian": [
         "/", "/journal/diary", "/journal/timetable", "/ledger/money", "/canteen/meals", "/access/attendance", "/notifier/letters", "/identity/profile",
-        "/identity/family", "/identity/sections", "/identity/profile/second-factor", "/identity/profile/consents", "/identity/profile/export",
+        "/identity/family", "/identity/family/consents", "/identity/sections", "/identity/profile/second-factor", "/identity/profile/consents", "/identity/profile/export",
         "/identity/profile/deletion", "/identity/profile/confirmation", "/identity/children/{child}/looks", "/identity/children/{child}/pin",
         "/identity/children/{child}/transfer", "/identity/children/{child}/certificate", "/identity/children/{child}/consents",
         "/identity/children/{child}/export", "/identity/children/{child}/deletion", "/ledger/children/{child}/statement",

@@ -33,6 +33,12 @@ struct ConsentRoutes: Sendable {
             let child = try visit.uuid("child")
             return try await decide(visit, about: child, child: child)
         }
+        book.page("/identity/family/consents", .seeOneself, about: .oneself, inputs: LetterConsentsPage.saved) {
+            try await LetterConsentsPage(for: $0, cabinet.database)
+        }
+        book.post("/identity/family/consents", .seeOneself, about: .oneself, inputs: LetterConsentsForm.shown) {
+            try await LetterConsentsForm(database: cabinet.database, outbox: cabinet.outbox).give($0)
+        }
         book.page("/identity/consents", .seeConsents, about: .anySchool) { visit in
             let viewer = visit.viewer.personID
             return ConsentOverviewPage(visit, try await cabinet.database.read { try ConsentsOf.classes(for: viewer, in: $0) })

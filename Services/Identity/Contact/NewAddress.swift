@@ -56,7 +56,13 @@ struct ChangeContact: Sendable {
                 "select coalesce(new_email, email) from contact where person_id = \(personID)", as: String?.self)
             return (kind, shown.first ?? nil)
         }
-        let (number, address) = try check(isGuardian: kind == "guardian")
+        let sources: [String] = try await database.rows(
+            "select distinct source from guardianship where guardian_id = \(personID) and not ended", as: String.self)
+        let isOnlyLetIn: Bool = sources == ["family"]
+        if kind == "guardian", isOnlyLetIn, phone.trimmed.isEmpty, email.trimmed.isEmpty {
+            throw ProfileRefused(fields: ["phone": "Write a mobile phone or an e-mail address."])
+        }
+        let (number, address) = try check(isGuardian: kind == "guardian" && !isOnlyLetIn)
         if address?.text.lowercased() != shown?.lowercased() {
             try await OwnPassword(personID: personID, password: password, now: now)
                 .prove(database, bench, field: "contact-password")
@@ -77,7 +83,7 @@ struct ChangeContact: Sendable {
         }
     }
 
-    /// ID-10: a guardian cannot do without; pupils and staff may leave them empty.
+    /// ID-10: a parent cannot do without either; whom a family has let in needs one, pupils and staff none.
     private func check(isGuardian: Bool) throws -> (PhoneNumber?, EmailAddress?) {
         var wrong: [String: FieldMessage] = [:]
         let number = PhoneNumber(phone)

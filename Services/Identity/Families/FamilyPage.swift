@@ -178,18 +178,25 @@ struct GrantPage: Page {
 
 /// The sheet with the code for the other adult, this once.
 struct FamilySheetPage: Page {
-    static let template = "invitations/sheets"
+    static let template = "family/invitation"
     let title: String
     let section = "family"
     let heading: String
     let sheets: [InvitationSheetsPage.Sheet]
     let hasSheets: Bool
+    /// The invitation as a text for a messenger.
+    let message: String
 
     init(_ visit: Visit, _ issued: InviteAdult.Issued, publicAddress: String) throws {
         title = visit.tr("Invitation")
         heading = title
         hasSheets = true
-        let qr = try QRCode(publicAddress + Routes.address("/identity/registration", query: ["code": issued.code.signs]))
+        let link: String = publicAddress + Routes.address("/identity/registration", query: ["code": issued.code.signs])
+        message = [
+            visit.tr("An invitation to the school cabinet: %@.", issued.children.map(\.given).joined(separator: ", ")), link,
+            visit.tr("The code %@ is good until %@ and for one registration.", issued.code.text, visit.lastDay(issued.expiresAt)),
+        ].joined(separator: "\n")
+        let qr = try QRCode(link)
         sheets = [
             InvitationSheetsPage.Sheet(
                 school: issued.schoolName, role: visit.tr(InvitationKind.family.text),

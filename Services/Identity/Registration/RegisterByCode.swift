@@ -18,6 +18,8 @@ struct RegisterByCode: Sendable {
     var patronymic = ""
     var phone = ""
     var email = ""
+    /// Either of the two, where the form asks for one.
+    var contact: String = ""
     /// The texts that he has agreed to, as they were shown: about himself and about the child (ID-38).
     var ownConsent: UUID?
     var childConsent: UUID?
@@ -56,17 +58,29 @@ struct RegisterByCode: Sendable {
         }
 
         let isGuardian = invitation.kind.isForGuardian
-        let number = PhoneNumber(phone)
+        let isParent: Bool = invitation.kind == .guardian
+        var number = PhoneNumber(phone)
         if phone.trimmed.isEmpty {
-            if isGuardian { wrong["phone"] = "Parents give a mobile phone: the school reaches them by it." }
+            if isParent { wrong["phone"] = "Parents give a mobile phone: the school reaches them by it." }
         } else if number == nil {
             wrong["phone"] = "This is no phone number. Write it like +7 916 123-45-67."
         }
-        let mail = EmailAddress(email)
+        var mail = EmailAddress(email)
         if email.trimmed.isEmpty {
-            if isGuardian { wrong["email"] = "Parents give an e-mail address: letters about the child come to it." }
+            if isParent { wrong["email"] = "Parents give an e-mail address: letters about the child come to it." }
         } else if mail == nil {
             wrong["email"] = "This is no e-mail address."
+        }
+        if invitation.kind == .family, phone.trimmed.isEmpty, email.trimmed.isEmpty {
+            if contact.contains("@") {
+                mail = EmailAddress(contact)
+                if mail == nil { wrong["contact"] = "This is no e-mail address." }
+            } else if contact.contains(where: \.isNumber) {
+                number = PhoneNumber(contact)
+                if number == nil { wrong["contact"] = "This is no phone number. Write it like +7 916 123-45-67." }
+            } else {
+                wrong["contact"] = "Write a mobile phone or an e-mail address."
+            }
         }
 
         let own = isGuardian ? PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed) : nil

@@ -13,6 +13,8 @@ struct RegistrationInputs: Inputs {
     let patronymic = Input.raw("patronymic", cutTo: 2000)
     let phone = Input.raw("phone", cutTo: 2000)
     let email = Input.raw("email", cutTo: 2000)
+    /// A phone or an address, of an adult whom a family lets in.
+    let contact: Input<String> = Input.raw("contact", cutTo: 2000)
     let ownConsent = Input.identifier("own-consent")
     let childConsent = Input.identifier("child-consent")
 }

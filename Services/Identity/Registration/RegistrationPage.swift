@@ -56,6 +56,8 @@ struct RegistrationPage: Page {
     let contactLegend: String
     let phone: FilledField
     let email: FilledField
+    /// Stands for phone and e-mail, and the form asks for no more codes, where a family lets somebody in.
+    let contact: FilledField?
     let children: FilledField
     let consents: [ConsentBox]
     let hasConsents: Bool
@@ -71,10 +73,13 @@ struct RegistrationPage: Page {
         codeWrong = wrong["code"].map(visit.sentence)
         isGuardian = invitation.kind.isForGuardian
         needed =
-            isGuardian
-            ? visit.tr("Everything is required except the patronymic and the codes of other children.")
-            : visit.tr("Everything is required except phone and e-mail.")
-        contactAttribute = isGuardian ? "required" : ""
+            switch invitation.kind {
+            case .guardian: visit.tr("Everything is required except the patronymic and the codes of other children.")
+            case .family: visit.tr("Everything is required except the patronymic.")
+            case .pupil, .staff: visit.tr("Everything is required except phone and e-mail.")
+            }
+        contact = invitation.kind == .family ? field("contact", typed?.contact) : nil
+        contactAttribute = invitation.kind == .guardian ? "required" : ""
         forbidsSigns = !invitation.allowsPasswordSigns
         isRefused = typed != nil
         let child = invitation.childName?.listed ?? ""

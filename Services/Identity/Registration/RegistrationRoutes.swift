@@ -75,7 +75,8 @@ struct RegistrationRoutes: Sendable {
             code: text(inputs.code), otherCodes: text(inputs.otherCodes), login: text(inputs.login),
             password: text(inputs.password), repeated: text(inputs.repeated), surname: text(inputs.surname),
             givenName: text(inputs.given), patronymic: text(inputs.patronymic), phone: text(inputs.phone),
-            email: text(inputs.email), ownConsent: form[inputs.ownConsent], childConsent: form[inputs.childConsent],
+            email: text(inputs.email), contact: text(inputs.contact),
+            ownConsent: form[inputs.ownConsent], childConsent: form[inputs.childConsent],
             language: visit.language.rawValue, address: visit.address, now: visit.now)
         do {
             switch try await registration.run(cabinet.database, cabinet.letters, cabinet.bench, cabinet.common) {

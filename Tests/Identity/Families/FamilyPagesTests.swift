@@ -30,6 +30,33 @@ import Web
         return browser
     }
 
+    @Test("ID-38: one page and one button give the consents that letters lack, for her own children only")
+    func consentsForLetters() async throws {
+        let school = school
+        try await story { client, _ in
+            try await school.give("G1", login: "olga")
+            let olga = try await browser(client, "olga")
+            let path: String = "/identity/family/consents"
+            func asked() async throws -> [String] {
+                try await olga.get(path).body.matches(of: /name="consent" value="([^"]+)"/).map { String($0.output.1) }
+            }
+            let shown: [String] = try await asked()
+            let people: [UUID] = [try await school.id("G1"), try await school.id("P1"), try await school.id("P2")]
+            #expect(Set(shown.map { String($0.prefix(36)) }) == Set(people.map(\.text)))
+            let stranger: String = "\(try await school.id("G2").text) \(School.words?.text ?? "")"
+            #expect(try await olga.post(path, ["consent": stranger]).status == .conflict)
+            #expect(try await asked() == shown)
+            for _ in 1...2 {
+                // The test's browser sends each name once; the others ride in it.
+                let names: String = shown.dropLast().map { "consent=\($0.replacing(" ", with: "+"))&" }.joined()
+                #expect(try await olga.post(path, [names + "consent": shown.last ?? ""]).status == .seeOther)
+            }
+            #expect(try await asked().isEmpty)
+            let given: [UUID] = try await school.database.rows("select person_id from consent where given", as: UUID.self)
+            #expect(given.sorted() == people.sorted())
+        }
+    }
+
     @Test("ID-30, BY-10: from the family's sheet to the second adult's page and back to nothing; no contact is told")
     func secondAdult() async throws {
         let school = school
@@ -53,13 +80,25 @@ import Web
             let nina = Browser(client)
             let form = try await nina.get("/identity/registration?code=\(code)")
             #expect(form.body.contains("Регистрация второго взрослого") && !form.body.contains("Ветрова"))
-            let done = try await nina.post(
-                "/identity/registration",
-                [
-                    "code": String(code), "login": "nina", "password": "gz7mtk4q", "repeated": "gz7mtk4q", "surname": "Бабушкина", "given": "Нина",
-                    "phone": "+79160000077", "email": "nina@example.org",
-                    "own-consent": School.words?.text ?? "",
-                ])
+            #expect(sheet.body.contains(/readonly>[^<]*Анна[^<]*registration\?code=[0-9A-Z]{8}/))
+            #expect(form.body.contains("name=\"contact\""))
+            for name in ["phone", "email", "children"] { #expect(!form.body.contains("name=\"\(name)\""), "\(name)") }
+            func register(_ contact: String) async throws -> Browser.Seen {
+                try await nina.post(
+                    "/identity/registration",
+                    [
+                        "code": String(code), "login": "nina", "password": "gz7mtk4q", "repeated": "gz7mtk4q",
+                        "surname": "Бабушкина", "given": "Нина", "contact": contact,
+                        "own-consent": School.words?.text ?? "",
+                    ])
+            }
+            for wrong in ["", "нет", "nina@", "12"] {
+                #expect(try await register(wrong).body.contains("id=\"contact-wrong\""), "\(wrong)")
+            }
+            let done = try await register("8 916 000-00-77")
+            let phones: [String] = try await school.database.rows(
+                "select phone from contact join login using (person_id) where name = 'nina'", as: String.self)
+            #expect(phones == ["+79160000077"])
             #expect(done.status == .seeOther)
             _ = try await nina.post("/identity/sign-in", ["login": "nina", "password": "gz7mtk4q"])
             for accept in ["text/html", "application/json"] {
