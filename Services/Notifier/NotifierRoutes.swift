@@ -63,6 +63,9 @@ struct NotifierRoutes {
             try await SubscriptionPage(for: $0, database, offered)
         }
         book.post("/notifier/subscription", .readMessages, about: .oneself, inputs: ChooseAlerts.inputs) { try await choosing.choose($0) }
+        book.post("/notifier/subscription/preset", .readMessages, about: .oneself, inputs: ChooseAlerts.preset) {
+            try await choosing.choosePreset($0)
+        }
         CopiesOfMessages.add(to: &book, database, pages)
         book.post("/notifier/devices", .readMessages, about: .oneself, inputs: ChooseDevices.inputs) { try await devices.add($0) }
         book.post("/notifier/devices/renewal", .readMessages, about: .oneself, inputs: ChooseDevices.renewalInputs) {

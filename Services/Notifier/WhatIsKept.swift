@@ -48,6 +48,7 @@ enum WhatIsKept {
         KeptTable(
             "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in"],
             owner: "person_id", .deleted),
+        KeptTable("mailed", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("returned_address", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("unclear_return", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("access_letter", about: ["person_id"], hides: ["link", "claimed_by"], owner: "person_id", .deleted),

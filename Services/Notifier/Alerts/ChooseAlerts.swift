@@ -15,6 +15,7 @@ struct ChooseAlerts: Sendable {
     }
 
     static let inputs = Fields()
+    static let preset: Input<AlertPreset> = Input.choice("preset", of: AlertPreset.allCases)
     let database: Database
     let channels: [AlertChannel]
 
@@ -24,14 +25,7 @@ struct ChooseAlerts: Sendable {
         let (ticked, from, until) = try await visit.formReader().read(inputs.on, inputs.from, inputs.until)
         let on = Set(ticked)
         try await database.transaction { tx in
-            let children = try SubscriptionPage.children(of: visit, in: tx)
-            let modules = try ConnectedModules.of(children.map(\.schoolID), in: tx)
-            // What was not offered is not chosen away either: it holds again when the school connects it.
-            let sharings = try SubscriptionPage.sharings(of: visit, in: tx)
-            let offered = children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules, sharings)) }
-            let all = ([(reader, AlertKind.ofOneself)] + offered).flatMap { about, kinds in
-                kinds.flatMap { kind in channels.map { (child: about, kind: kind, channel: $0) } }
-            }
+            let all: [Tick] = try ticks(of: visit, in: tx)
             try AlertChoices.choose(
                 all.map {
                     (
@@ -47,5 +41,32 @@ struct ChooseAlerts: Sendable {
                 """)
         }
         return .seeOther("/notifier/subscription?saved=1")
+    }
+
+    /// Sets all ticks by a preset; the quiet hours stay.
+    func choosePreset(_ visit: Visit) async throws -> Answer {
+        let preset: AlertPreset = try await visit.formReader().read(Self.preset)
+        try await database.transaction { tx in
+            let chosen = try ticks(of: visit, in: tx).compactMap { tick in
+                preset.isOn(tick.kind, by: tick.channel).map { (child: tick.child, kind: tick.kind, channel: tick.channel, isOn: $0) }
+            }
+            try AlertChoices.choose(chosen, for: visit.viewer.personID, in: tx)
+        }
+        return .seeOther("/notifier/subscription?saved=1")
+    }
+
+    private typealias Tick = (child: UUID, kind: AlertKind, channel: AlertChannel)
+
+    /// All that the reader is offered.
+    ///
+    /// What is not offered is not chosen away either: it holds again when the school connects it.
+    private func ticks(of visit: Visit, in tx: borrowing Transaction) throws -> [Tick] {
+        let children = try SubscriptionPage.children(of: visit, in: tx)
+        let modules = try ConnectedModules.of(children.map(\.schoolID), in: tx)
+        let sharings = try SubscriptionPage.sharings(of: visit, in: tx)
+        let offered = children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules, sharings)) }
+        return ([(visit.viewer.personID, AlertKind.ofOneself)] + offered).flatMap { about, kinds in
+            kinds.flatMap { kind in channels.map { (child: about, kind: kind, channel: $0) } }
+        }
     }
 }

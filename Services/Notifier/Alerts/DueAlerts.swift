@@ -33,7 +33,7 @@ struct DueAlerts: Sendable {
         hours = try QuietHours.of(people, in: tx)
         waiting = Dictionary(grouping: alerts, by: \.person)
             .mapValues { $0.map { (notice: $0.notice, kind: AlertKind(rawValue: $0.kind)) } }
-        notices = Dictionary(try Notice.these(alerts.map(\.notice), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        notices = Dictionary(try Self.withForecasts(Notice.these(alerts.map(\.notice), in: tx), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         earlierMarks = try Self.earlierMarks(of: notices.values.filter { $0.kind == .mark }.map(\.id), by: channel, in: tx)
         let ids = Array(Set(notices.values.map(\.childID)))
         children = Dictionary(try Directory.children(ids, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
@@ -58,6 +58,25 @@ struct DueAlerts: Sendable {
                 """
                 select person_id, max(ended_at) from alert where person_id = any(\(people)) and state = 'told' and channel = 'email' group by 1
                 """, as: UUID.self, Date.self), uniquingKeysWith: { $1 })
+    }
+
+    /// Adds to each notice of a low balance how long that money lasts.
+    private static func withForecasts(_ notices: [Notice], in tx: borrowing Transaction) throws -> [Notice] {
+        var purchases: [UUID: [MoneyForecast.Purchase]] = [:]
+        for (day, low) in Dictionary(grouping: notices.filter { $0.kind == .lowBalance }, by: \.day) {
+            let rows: [(UUID, JSON<[MoneyForecast.Purchase]>)] = try tx.rows(
+                """
+                select low.id, \(StoredFacts.recentPurchases(of: "low.child", upTo: day))
+                from unnest(\(low.map(\.id)), \(low.map(\.childID))) as low (id, child)
+                """, as: UUID.self, JSON<[MoneyForecast.Purchase]>.self)
+            for (id, recent) in rows { purchases[id] = recent.value }
+        }
+        return notices.map { notice in
+            guard case .lowBalance(let available, _) = notice.facts else { return notice }
+            var told: Notice = notice
+            told.forecast = MoneyForecast(free: available, purchases: purchases[notice.id] ?? [], today: notice.day)
+            return told
+        }
     }
 
     private static func earlierMarks(

@@ -56,7 +56,7 @@ struct SendAlerts: RepeatedWork {
                 """, as: UUID.self, UUID.self, String.self
             ).map { person, notice, kind in (person: person, notice: notice, kind: kind) }
             let due = try DueAlerts(waiting, by: .email, at: now, in: tx)
-            var letters: [QueuedLetter] = []
+            var posts: [Post] = []
             for person in people {
                 switch due.fate(of: person, at: now) {
                 case .later(let moment):
@@ -68,12 +68,35 @@ struct SendAlerts: RepeatedWork {
                     try Self.end(told.map(\.id), of: person, "told", at: now, in: tx)
                     try Self.end(dropped, of: person, "dropped", at: now, in: tx)
                     for (address, notices) in Dictionary(grouping: told, by: { due.address(of: person, for: $0) }) {
-                        if let address { letters.append(sender.letter(notices, to: person, address, due, at: now)) }
+                        if let address { posts.append(Post(person: person, address: address, notices: notices)) }
                     }
                 }
             }
+            let letters: [QueuedLetter] = try sender.letters(posts, due, at: now, in: tx)
             try LetterQueue.add(letters, at: now, in: tx)
             return (people.count, letters.count)
+        }
+    }
+
+    /// What one person is to be told at one address.
+    private struct Post {
+        let person: UUID
+        let address: String
+        let notices: [Notice]
+    }
+
+    /// Writes the letters, without what another reader at the same address is told in the same words.
+    private func letters(_ posts: [Post], _ due: DueAlerts, at now: Date, in tx: borrowing Transaction) throws -> [QueuedLetter] {
+        func mail(_ notice: Notice, _ post: Post) -> SharedAddresses.Mail {
+            let line: String = due.words(for: post.person, pages.catalogue).lineWithValue(notice, isWoman: false)
+            return SharedAddresses.Mail(
+                to: post.person, at: post.address, about: notice.id, telling: "\(notice.version) \(line)", now: now)
+        }
+        let covered: [SharedAddresses.Mail: Date] = try SharedAddresses.covered(
+            among: posts.flatMap { post in post.notices.map { mail($0, post) } }, in: tx)
+        return posts.compactMap { post in
+            let news: [Notice] = post.notices.filter { covered[mail($0, post)] == nil }
+            return news.isEmpty ? nil : letter(news, to: post.person, post.address, due, at: now)
         }
     }
 

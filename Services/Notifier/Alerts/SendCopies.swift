@@ -91,7 +91,12 @@ struct SendCopies: Sendable {
                 name: "\(said.kind.rawValue).\(said.id.text).\(person.text)", unsubscribeToken: reader.token,
                 expiresAt: now.addingTimeInterval(7 * 86_400), notBefore: (hours[person] ?? .usual).next(after: now, in: zone))
         }
-        try LetterQueue.add(letters, at: now, in: tx)
+        func mail(_ letter: QueuedLetter) -> SharedAddresses.Mail {
+            let language: Language = readers[letter.personID]?.language ?? .russian
+            return SharedAddresses.Mail(to: letter.personID, at: letter.email, about: said.id, telling: language.rawValue, now: now)
+        }
+        let covered: [SharedAddresses.Mail: Date] = try SharedAddresses.covered(among: letters.map(mail), in: tx)
+        try LetterQueue.add(letters.filter { covered[mail($0)] == nil }, at: now, in: tx)
     }
 
     /// Withdraws unsent copies of these messages or announcements, once they are read in the portal or removed.

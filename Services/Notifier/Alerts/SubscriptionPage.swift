@@ -27,6 +27,14 @@ struct SubscriptionPage: Page {
         let rows: [Row]
     }
 
+    struct Preset: Encodable, Sendable, Equatable {
+        let value: String
+        let title: String
+        let explanation: String
+        /// Whether the reader's ticks are just these.
+        let isChosen: Bool
+    }
+
     /// A browser with a working push subscription; only that browser can recognise `mark` as its own.
     struct Device: Encodable, Sendable, Equatable {
         let id: String
@@ -54,6 +62,11 @@ struct SubscriptionPage: Page {
     let section = "letters"
     /// When the user's digest comes, as text; nil for a user without children.
     let evening: String?
+    /// Empty for a user without children, whose few ticks are not folded.
+    let presets: [Preset]
+    /// Whether the ticks are none of the presets.
+    let isOwnChoice: Bool
+    let quietHours: String
     let parts: [Part]
     let fromField: Field
     let untilField: Field
@@ -122,8 +135,12 @@ extension SubscriptionPage {
             case .both: visit.tr("every day and once a week at %@", letter.sendAt.text)
             case .never: visit.tr("it does not come")
             }
+        let kinds: [(about: UUID, kinds: [AlertKind])] =
+            children.map { ($0.id, Self.kinds(of: $0, modules, sharings)) } + [(reader, AlertKind.ofOneself)]
+        let presets: [Preset] = children.isEmpty ? [] : Self.presets(of: kinds, by: offered.all, choices, visit)
         self.init(
-            title: visit.tr("Subscription"), evening: children.isEmpty ? nil : rhythm,
+            title: visit.tr("Subscription"), evening: children.isEmpty ? nil : rhythm, presets: presets,
+            isOwnChoice: !presets.contains(where: \.isChosen), quietHours: "\(hours.from.hour):00–\(hours.until.hour):00",
             parts: children.map { child in
                 part(
                     child.id, child.name?.given ?? child.accountNumber, child.accent.rawValue,
@@ -137,6 +154,23 @@ extension SubscriptionPage {
             phoneNote: hasPhone || !offered.all.contains(.gateway)
                 ? nil : visit.tr("%@ comes when the number of your telephone is entered in the profile.", offered.gateway),
             devices: offered.all.contains(.push) ? key.map { Devices($0, devices, visit) } : nil, done: Self.done(visit))
+    }
+
+    private static func presets(
+        of offered: [(about: UUID, kinds: [AlertKind])], by channels: [AlertChannel], _ choices: AlertChoices, _ visit: Visit
+    ) -> [Preset] {
+        let kinds: [AlertKind] = offered.flatMap(\.kinds).withoutRepeats
+        return AlertPreset.allCases.map { preset in
+            func agrees(_ kind: AlertKind, about child: UUID) -> Bool {
+                channels.allSatisfy { channel in
+                    let isOn: Bool = choices.isOn(kind, by: channel, for: visit.viewer.personID, about: child)
+                    return (preset.isOn(kind, by: channel) ?? isOn) == isOn
+                }
+            }
+            return Preset(
+                value: preset.rawValue, title: preset.title(visit), explanation: preset.explanation(of: kinds, by: channels, visit),
+                isChosen: offered.allSatisfy { one in one.kinds.allSatisfy { agrees($0, about: one.about) } })
+        }
     }
 
     /// What has just been saved.

@@ -65,6 +65,7 @@ extension Digests {
         let styles = try LetterStyles.shared.get()
         var letters: [Written] = []
         var empty: [DueGuardian] = []
+        var mails: [UUID: SharedAddresses.Mail] = [:]
         let addresses = try ContactAddress.emails(of: due.map(\.personID), in: tx)
         // Nearly always one day, and one week; at midnight between two zones, two.
         for guardians in Dictionary(grouping: due, by: { [$0.day, $0.week?.upperBound] }).values {
@@ -79,10 +80,12 @@ extension Digests {
                 first.further = written.dropFirst().map(\.letter)
                 // The cabinet has one letter of a day to read again.
                 if written.count > 1, let whole = write(guardian, token, material, styles, at: now) { first.content = whole.content }
+                if first.further.isEmpty { mails[first.letter.id] = first.guardian.mail(from: material, until: until, now: now) }
                 letters.append(first)
             }
         }
-        let new = try insert(letters, empty, until: until, at: now, in: tx)
+        var new = try insert(letters, empty, until: until, at: now, in: tx)
+        new.subtract(try Self.settleShared(mails.filter { new.contains($0.key) }, at: now, in: tx))
         let queued = letters.filter { new.contains($0.letter.id) }.flatMap { [$0.letter] + $0.further }
         try LetterQueue.add(queued, at: now, by: worker, in: tx)
         return Built(letters: queued, looked: due.count)

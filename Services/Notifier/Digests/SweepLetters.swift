@@ -17,6 +17,7 @@ struct SweepLetters: RepeatedWork {
         try await database.transaction { tx in
             try Digests.sweep(at: now, in: tx)
             try LetterQueue.sweep(at: now, in: tx)
+            try SharedAddresses.sweep(at: now, in: tx)
             try ReturnedAddresses.sweep(at: now, in: tx)
             // Also those that nobody sends, because there is no mail server.
             try tx.execute(

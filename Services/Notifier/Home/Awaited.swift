@@ -27,7 +27,7 @@ struct Awaited: Encodable, Sendable {
             return Line(
                 child: nil, text: news.title, detail: detail.isEmpty ? nil : detail, action: visit.tr("Read it"), address: news.address)
         }
-        // One row for all of them: it leads to the first, and to the next when that is given.
+        // One row for all of them, as they are given on one page.
         let own = missing.filter(\.mayDecide)
         let consents = own.prefix(1).map { first in
             Line(

@@ -15,6 +15,9 @@ struct MissingConsent: Encodable, Sendable {
 }
 
 extension MissingConsent {
+    /// Where all of them are given at once.
+    private static let page: String = "/identity/family/consents"
+
     /// The reader's own consent first, then those for his children.
     static func all(for visit: Visit, in tx: borrowing Transaction) throws -> [MissingConsent] {
         let reader = visit.viewer.personID
@@ -26,7 +29,7 @@ extension MissingConsent {
                 own == .open
                 ? "You have not agreed yet that your personal data are processed: no letter comes."
                 : "You have taken back your consent to the processing of personal data: no letter comes."
-            all.append(MissingConsent(text: visit.tr(text), href: "/identity/profile/consents", person: visit.tr("you")))
+            all.append(MissingConsent(text: visit.tr(text), href: page, person: visit.tr("you")))
         }
         let stopped = children.filter { consents.stop(lettersAbout: $0.id, to: reader) }
         guard !stopped.isEmpty else { return all }
@@ -34,7 +37,7 @@ extension MissingConsent {
         for child in stopped {
             let text = visit.tr("%@: there is no consent to the processing of personal data, and letters tell nothing.", child.name)
             let mayDecide = own.contains(child.id)
-            let href = mayDecide ? Routes.address("/identity/children/{child}/consents", child.id) : "/notifier/letters"
+            let href = mayDecide ? page : "/notifier/letters"
             let advice = mayDecide ? "" : " " + visit.tr("A parent must give it.")
             all.append(MissingConsent(text: text + advice, href: href, person: child.name, mayDecide: mayDecide))
         }

@@ -49,6 +49,8 @@ struct Notice: Sendable, Equatable {
     var isEnded = false
     /// Said again to fill this service, or brought in from earlier days: known from now on, but news to nobody.
     var isOld = false
+    /// How long the money of a low balance lasts. It is not stored: an alert adds it.
+    var forecast: MoneyForecast?
 
     var kind: Kind { facts.kind }
 

@@ -179,6 +179,27 @@ import Testing
         }
     }
 
+    @Test("NT-03: a preset sets every tick, and the page says which one holds") func presets() async throws {
+        let school = TalkingSchool(seed: 5)
+        try await school.story { browsers in
+            let browser = try await browsers.of(school.mother(0))
+            func offered() async throws -> [String] {
+                try await browser.get("/notifier/subscription").body.matches(of: /name="preset" value="(\w+)"/)
+                    .map { String($0.output.1) }
+            }
+            #expect(try await offered() == ["quiet", "everything"])
+            for preset in ["everything", "quiet", "important"] {
+                #expect(try await browser.post("/notifier/subscription/preset", [("preset", preset)]).status == .seeOther)
+                #expect(try await offered() == AlertPreset.allCases.map(\.rawValue).filter { $0 != preset })
+                let page: String = try await browser.get("/notifier/subscription").body
+                let ticks: [Bool] = page.matches(of: /name="on" value="[^"]+"( checked)?/).map { $0.output.1 != nil }
+                #expect(Set(ticks) == ["everything": [true], "quiet": [false], "important": [true, false]][preset])
+            }
+            _ = try await browser.post("/notifier/subscription", [("on", "none"), ("from", "22"), ("until", "7")])
+            #expect(try await offered() == ["important", "everything"])
+        }
+    }
+
     @Test("MS-08, NT-04: a copy of a message goes by mail to who wants it, not at night, and not once it was read") func copies()
         async throws
     {

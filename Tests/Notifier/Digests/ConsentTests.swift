@@ -110,7 +110,7 @@ import Testing
         try await school.withClient { client in
             #expect(try await school.get(client, "/notifier/letters", school.mother).1.contains("Вы ещё не дали согласие"))
             let home = try await school.get(client, "/notifier/home", school.mother).1
-            #expect(home.contains("на обработку данных: вы<") && home.contains("href=\"/identity/profile/consents\""))
+            #expect(home.contains("на обработку данных: вы<") && home.contains("href=\"/identity/family/consents\""))
             #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("согласие"))
         }
         // Said again at the next sign-in, it undoes no decision.
@@ -139,7 +139,7 @@ import Testing
         try await school.withClient { [school] client in
             for path in ["/notifier/home", "/notifier/letters", "/notifier/subscription"] {
                 let page = try await school.get(client, path, school.aunt).1
-                #expect(page.contains("Его должен дать родитель") && !page.contains("\(school.masha.text)/consents"), "\(path)")
+                #expect(page.contains("Его должен дать родитель") && !page.contains("/identity/family/consents"), "\(path)")
             }
         }
     }

@@ -1,0 +1,38 @@
+import Web
+
+/// A whole choice of alerts at one press.
+enum AlertPreset: String, Sendable, CaseIterable {
+    case quiet, important, everything
+
+    /// Nil leaves the choice as it is: the gateway may cost the school money, so no preset switches it on.
+    func isOn(_ kind: AlertKind, by channel: AlertChannel) -> Bool? {
+        switch (self, channel) {
+        case (.quiet, _): false
+        case (_, .gateway): nil
+        case (.important, _): kind.isOn(by: channel)
+        case (.everything, _): true
+        }
+    }
+
+    func title(_ visit: Visit) -> String {
+        switch self {
+        case .quiet: visit.tr("Nothing at once")
+        case .important: visit.tr("What cannot wait")
+        case .everything: visit.tr("Everything at once")
+        }
+    }
+
+    /// Says which of the kinds that the reader is offered it brings.
+    func explanation(of kinds: [AlertKind], by channels: [AlertChannel], _ visit: Visit) -> String {
+        func names(_ kinds: [AlertKind]) -> String { kinds.map { visit.name(of: $0).lowercased() }.joined(separator: "; ") }
+        switch self {
+        case .quiet: return visit.tr("No notifications. The evening letter and the cabinet stay as they are.")
+        case .everything: return visit.tr("A notification of every event: there may be many in a day.")
+        case .important:
+            let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) }
+            let rung: [AlertKind] = channels.contains(.push) ? kinds.filter { $0.isOn(by: .push) && !mailed.contains($0) } : []
+            return visit.tr("At once: %@.", names(mailed))
+                + (rung.isEmpty ? "" : " " + visit.tr("On the telephone also: %@.", names(rung)))
+        }
+    }
+}
