@@ -35,9 +35,10 @@ enum Navigation {
         guard visit.isSignedIn else { return [] }
         let viewer = visit.viewer
         var entries: [Entry] = []
+        func isClosed(_ entry: Entry) -> Bool { !viewer.isPupil && entry.topic.map(visit.closed.contains) == true }
         if viewer.isPupil || !viewer.children.isEmpty {
             entries += family.filter { !ofParents.contains($0.section) || !viewer.isPupil }
-            if viewer.isPupil { entries += pupil } else { entries.removeAll { $0.topic.map(visit.closed.contains) ?? false } }
+            if viewer.isPupil { entries += pupil } else { entries.removeAll(where: isClosed) }
         }
         let known = Set(entries.map(\.address))
         let work = work(of: visit)
@@ -46,7 +47,8 @@ enum Navigation {
         if entries.contains(where: { $0.section == "transfers" }) { entries.removeAll { $0.section == "arrivals" } }
         // Messages and letters are a school's: whoever only works at a municipality has none.
         if !viewer.children.isEmpty || visit.schools.isEmpty || !visit.schools.allSatisfy(\.isMunicipality) {
-            entries += talk
+            // Whoever works at a school reads its messages, whatever a family has given him.
+            entries += talk.filter { !isClosed($0) || !work.isEmpty }
             if !viewer.isPupil { entries.append(letters) }
         }
         if !viewer.children.isEmpty { entries.append(relatives) }

@@ -9,6 +9,18 @@ def follow(page: Page, navigation: str, link: str) -> None:
         page.get_by_role("navigation", name=navigation, exact=True).get_by_role("link", name=link).click()
 
 
+def test_the_diary_begins_high_and_the_bar_hides_no_focus(visitor):
+    page = visitor("guardian", PHONE).go("/journal/diary")
+    assert page.locator(".day--now tbody tr").first.bounding_box()["y"] < PHONE["height"] / 2
+    is_clear = """() => {
+        const focused = document.activeElement, bar = document.querySelector(".tabs-foot").getBoundingClientRect();
+        return !focused.closest("main") || focused.getBoundingClientRect().bottom <= bar.top + 1;
+    }"""
+    for _ in range(60):
+        page.keyboard.press("Tab")
+        assert page.evaluate(is_clear), page.evaluate("document.activeElement.outerHTML")
+
+
 def test_the_chosen_child_stays_in_every_service(visitor, family):
     """A page of one child opens for the chosen one, and a page of all begins with him."""
     one = visitor("guardian", PHONE)

@@ -124,9 +124,9 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
     assert (charges, children) == (str(paid), str(paid))
 
 
-def test_a_child_eats_his_own_ration(visitor, family):
+def test_a_child_eats_his_own_ration(visitor, demo, family):
     """CA-01, CA-10: each child's own meals first, called as people call them; the others on request; whom to ask."""
-    page = visitor("guardian", PHONE).go("/canteen/meals")
+    page = visitor("guardian", PHONE).go(f"/canteen/meals?day={demo.today}")
     for child in family:
         table = page.locator("section.kid", has=page.get_by_role("heading", name=child["given"], exact=True))
         expect(table.get_by_role("heading", name="Обед", exact=True)).to_be_visible()
@@ -138,12 +138,12 @@ def test_a_child_eats_his_own_ration(visitor, family):
 
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_an_order_stays_at_its_row_and_is_taken_back(visitor, demo, family, closing, size):
-    """Both children and the deadline are on the first screen; the last meal's row says what a press did, and undoes it."""
+    """Both children's weeks and the deadline are on the first screen; the last meal's row says what a press did, and undoes it."""
     closing("23:59")
     page = visitor("guardian", size).go(f"/canteen/meals?day={demo.today}")
     expect(page.get_by_text("Заказать или отменить можно до 23:59")).to_be_in_viewport()
     for child in family:
-        expect(page.get_by_role("heading", name=child["given"], exact=True)).to_be_in_viewport()
+        expect(page.get_by_role("rowheader", name=child["given"], exact=True)).to_be_in_viewport(ratio=1)
     # A meal that was bought at a till says so, whatever is ordered.
     ordered = page.locator("article.meal", has=page.locator("button[name=until]")).filter(has_text=re.compile("[Зз]аказано"))
     row = "#" + ordered.last.get_attribute("id")

@@ -95,6 +95,13 @@ private struct Home: Page {
         let home = try await open(isGuardian: true, closed: [.money, .attendance, .certificate]).2
         #expect(home.contains("/journal/diary") && home.contains("/canteen/meals"))
         for address in ["/ledger/money", "/ledger/services", "/access/attendance"] { #expect(!home.contains(address), "\(address)") }
+        let onlyDiary: Set<Topic> = Set(Topic.allCases).subtracting([.diary])
+        let menu: String = try await open(isGuardian: true, closed: onlyDiary).2
+        for address in ["/canteen/meals", "/journal/programmes", "/notifier/messages", "/notifier/announcements"] {
+            #expect(!menu.contains("href=\"\(address)\""), "\(address)")
+        }
+        let atWork: String = try await open(sections: ["gradebook"], isGuardian: true, closed: onlyDiary).2
+        #expect(atWork.contains("href=\"/notifier/messages\""))
         let (status, _, money) = try await open(isGuardian: true, closed: [.money], at: "/test/money")
         #expect(status == .forbidden && money.contains("Доступ к нему дают родители"))
         #expect(try await open(isGuardian: true, accept: "application/json", at: "/test/money").0 == .ok)

@@ -62,6 +62,28 @@ extension CanteenOfTests {
         return (budget + [ledger.balances[canteen.masha] ?? .zero]).map { $0.kopecks / 100 }
     }
 
+    @Test("A family is told its share of an ordered meal, and of one that a note cancels") func familyShare() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            let canteen = counter.canteen
+            let tomorrow: Day = canteen.today + 1
+            try await canteen.category("Всем", .grade, 1...11, [.breakfast, .lunch], roubles: 73)
+            let mother = try await counter.mother()
+            for meal in ["breakfast", "lunch"] {
+                let form: [String: String] = ["day": tomorrow.iso, "meal": meal, "wanted": "yes", "until": "all"]
+                _ = try await mother.post("/canteen/children/\(canteen.masha.text)/orders", form)
+            }
+            // Of 73 ₽ the breakfast takes 50, and the lunch of 80 gets the rest.
+            let page: String = try await mother.get("/canteen/meals").body
+            #expect(page.contains(/<b>0(,00)?\s₽</) && page.contains(/<b>57(,00)?\s₽</))
+            try await canteen.hear(canteen.note(from: tomorrow, at: canteen.now))
+            #expect(try await canteen.cancelled().last?.saved.map(\.price) == [.zero, Money(roubles: 57)])
+            let noted: String = try await mother.get("/canteen/meals").body
+            #expect(noted.contains("Отменено по записке.") && noted.contains("Отменено по записке: 57"))
+            #expect(!noted.contains("<span>обед<"))
+        }
+    }
+
     @Test("Each edit of a document tells the school's log who made it, and whether it took the category away") func edits() async throws {
         struct Message: Decodable { let data: MealEntitlementChanged }
         try await canteen.open()

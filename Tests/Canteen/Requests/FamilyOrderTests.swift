@@ -155,6 +155,37 @@ import Web
         }
     }
 
+    @Test("What the pupil changes is published for his parents; the page opens on a day that can be ordered")
+    func changedByPupil() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            struct Letter: Decodable { let data: PupilChangedMeal }
+            let canteen = counter.canteen
+            let tomorrow: Day = canteen.today + 1
+            let orders: String = "/canteen/children/\(canteen.masha.text)/orders"
+            let form: [String: String] = ["day": tomorrow.iso, "meal": "lunch", "until": "all"]
+            func told() async throws -> [String] {
+                try await canteen.database.rows(
+                    "select body from outbox where type = \(PupilChangedMeal.name) order by seq", as: Data.self
+                ).map { try EventCoding.decoder.decode(Letter.self, from: $0).data }.map { "\($0.isStanding) \($0.isWanted)" }
+            }
+            let mother = try await counter.mother()
+            #expect(try await mother.post(orders, form.merging(["wanted": "yes"]) { $1 }).status == .seeOther)
+            let page: String = try await mother.get("/canteen/meals").body
+            #expect(page.contains("?day=\(tomorrow)\" aria-current=\"date\"") && page.contains("action=\"\(orders)\""))
+            #expect(page.contains(/<td class="shown">\s*<span>обед</))
+            #expect(try await told().isEmpty)
+
+            let pupil = try await counter.reader(canteen.masha, isPupil: true)
+            for _ in 1...2 { _ = try await pupil.post(orders, form.merging(["wanted": "no"]) { $1 }) }
+            _ = try await pupil.post(orders + "/undoing", form.merging(["was-from-day": "yes"]) { $1 })
+            #expect(try await told() == ["true false", "true true"])
+            // An undoing that takes her mother's order away is a change as well.
+            _ = try await pupil.post(orders + "/undoing", form)
+            #expect(try await told().dropFirst(2) == ["true false"])
+        }
+    }
+
     @Test("A forgotten card: the cashier finds the child by surname or account, and sells to him")
     func withoutCard() async throws {
         try await Counter.story(canteen) { counter in

@@ -73,6 +73,17 @@ import Web
         }
     }
 
+    @Test("NT-02: a lesson's topic stands in its row, as text")
+    func topic() async throws {
+        try await school.story { [school] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            #expect(try await !mother.get(school.diary).body.contains("Тема:"))
+            #expect(try await teacher.post(school.lesson, ["topic": "Клетка <живая>"]).status == .seeOther)
+            #expect(try await mother.get(school.diary).body.components(separatedBy: "Тема: Клетка &lt;живая&gt;").count == 2)
+        }
+    }
+
     @Test("JR-01: a pupil ticks off what he has done, his parents see it; a task that was changed since is to be done again")
     func ticks() async throws {
         try await school.story { [school] client in
