@@ -15,7 +15,9 @@ struct KitchenWeek: Sendable {
 
     /// Returns the first day with a menu that a class can still order.
     func firstOpenDay(for schoolClass: UUID?, at now: Date, in zone: SchoolZone) -> Day? {
-        calendar.served.sorted().first { rules.isOpen($0, at: now, in: zone) && !calendar.isDayOff($0, for: schoolClass) }
+        calendar.served.sorted().first {
+            rules.isOpen($0, at: now, in: zone) && !calendar.isDayOff($0, for: schoolClass)
+        }
     }
 
     /// Returns the nearest days with a menu around the day that was asked for, or a later one.

@@ -78,7 +78,9 @@ extension MealsPage {
     init(for visit: Visit, children: [UUID]?, school chosen: UUID? = nil, _ database: Database) async throws {
         // A program that names no day means today.
         let asked: Day? = visit.query(CanteenInputs.day) ?? (visit.wantsJSON ? visit.today : nil)
-        let read = try await database.read(keepingPlans: true) { tx in try Reading(children, chosen, on: asked, for: visit, in: tx) }
+        let read = try await database.read(keepingPlans: true) { tx in
+            try Reading(children, chosen, on: asked, for: visit, in: tx)
+        }
         let day: Day = read.day
         orders = WeekOfOrders(read.ordered, showing: day, visit)
         title = visit.tr("Meals")
@@ -178,7 +180,9 @@ extension MealsPage {
         var isDayOff: Bool { !calendars.isEmpty && calendars.values.allSatisfy { $0.isDayOff(day) } }
 
         /// - Parameter askedDay: nil for the first day that the reader can order, or else today.
-        init(_ asked: [UUID]?, _ chosen: UUID?, on askedDay: Day?, for visit: Visit, in tx: borrowing Transaction) throws {
+        init(_ asked: [UUID]?, _ chosen: UUID?, on askedDay: Day?, for visit: Visit, in tx: borrowing Transaction)
+            throws
+        {
             let viewer = visit.viewer
             // One look at the rights says what is to see, to ban and to order.
             let asks: [Permission] = [.seeMenu, .seeBans, .orderMeals, .seeMeals, .seeAbsenceNotes]
@@ -209,9 +213,11 @@ extension MealsPage {
             let first = try chosen ?? schools.first ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID
             if schools.isEmpty, let first { schools = [first] }
             let kitchens = try KitchenWeek.of(schools, around: askedDay ?? visit.today, in: tx)
-            let zones: [UUID: SchoolZone] = try Dictionary(uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
+            let zones: [UUID: SchoolZone] = try Dictionary(
+                uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
             let openDays: [Day] = children.filter { [mayOrder] in mayOrder.contains($0.id) }.compactMap { child in
-                kitchens[child.schoolID]?.firstOpenDay(for: child.classID, at: visit.now, in: zones[child.schoolID] ?? visit.zone)
+                kitchens[child.schoolID]?.firstOpenDay(
+                    for: child.classID, at: visit.now, in: zones[child.schoolID] ?? visit.zone)
             }
             let day: Day = askedDay ?? openDays.min() ?? visit.today
             let served = try MenuOfDay.served(schools: schools, from: day, until: day, in: tx).compactMapValues { $0[day] }
@@ -220,7 +226,8 @@ extension MealsPage {
             let week: Week = try Week(of: children, eaters, calendars, around: day, in: tx)
             var places: [Place] = []
             if !children.isEmpty, !served.isEmpty {
-                let recorded = try MealRecords(of: children.map(\.id), at: schools, on: day, orders: week.orders[day], in: tx)
+                let recorded = try MealRecords(
+                    of: children.map(\.id), at: schools, on: day, orders: week.orders[day], in: tx)
                 for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
                     places +=
                         Places(
@@ -244,7 +251,9 @@ extension MealsPage {
             neighbours = (before: around.compactMap(\.before).max(), after: around.compactMap(\.after).min())
         }
 
-        private static func coverage(of places: [Place], on day: Day, in tx: borrowing Transaction) throws -> [UUID: Coverage] {
+        private static func coverage(of places: [Place], on day: Day, in tx: borrowing Transaction) throws -> [UUID:
+            Coverage]
+        {
             var coverage: [UUID: Coverage] = [:]
             for (school, own) in Dictionary(grouping: places.filter(\.awaitsBudget), by: \.child.schoolID) {
                 coverage.merge(try Coverage.of(own.map(\.child.id), at: school, on: day, in: tx)) { $1 }
@@ -266,19 +275,23 @@ extension MealsPage {
             guard !children.isEmpty else { return }
             let schools = Set(children.map(\.schoolID)).sorted()
             let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 6, in: tx)
-            let read = try MealOrders.ofDays((0...6).map { day.monday + $0 }, of: children.map(\.id), at: schools, in: tx)
+            let read = try MealOrders.ofDays(
+                (0...6).map { day.monday + $0 }, of: children.map(\.id), at: schools, in: tx)
             orders = read.orders
             for child in children {
                 let eater = eaters[child.id] ?? Eater()
                 let eaten = served[child.schoolID, default: [:]].filter { calendars[child.schoolID]?.isDayOff($0.key, for: child.classID) != true }
                 let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
-                food[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
+                food[child.id] = WeekOfFood(
+                    days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
                 var meals: [Day: [MealKind]] = [:]
                 for (day, menu) in eaten {
                     let own: [MealKind] = eater.meals(of: menu).map(\.meal.kind)
                     guard !own.isEmpty else { continue }
                     let isAway: Bool = read.away[child.id]?.contains(day) == true
-                    meals[day] = own.filter { !isAway && read.orders[day]?[child.id, $0, at: child.schoolID].isWanted == true }
+                    meals[day] = own.filter {
+                        !isAway && read.orders[day]?[child.id, $0, at: child.schoolID].isWanted == true
+                    }
                 }
                 ordered.append(WeekOfOrders.Ordered(child: child, meals: meals))
             }

@@ -25,7 +25,9 @@ struct LetterConsent: Sendable {
         ) { row in try (id: row["id", as: UUID.self], name: row.name()) }
         var missing: [LetterConsent] = []
         for person in people {
-            let lines: [ConsentLine] = try ConsentsOf.read(person.id, in: transaction).filter { $0.purpose == .personalData }
+            let lines: [ConsentLine] = try ConsentsOf.read(person.id, in: transaction).filter {
+                $0.purpose == .personalData
+            }
             guard !lines.contains(where: \.state.holds) else { continue }
             missing += lines.map { LetterConsent(person: person.id, name: person.name, line: $0) }
         }
@@ -71,7 +73,8 @@ struct LetterConsentsPage: Page {
                         .compactMap(\.self).joined(separator: ", ")
                 },
                 address: isOwn
-                    ? "/identity/profile/consents" : Routes.address("/identity/children/{child}/consents", consent.person))
+                    ? "/identity/profile/consents"
+                    : Routes.address("/identity/children/{child}/consents", consent.person))
         }
     }
 }

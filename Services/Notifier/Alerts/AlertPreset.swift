@@ -24,13 +24,16 @@ enum AlertPreset: String, Sendable, CaseIterable {
 
     /// Says which of the kinds that the reader is offered it brings.
     func explanation(of kinds: [AlertKind], by channels: [AlertChannel], _ visit: Visit) -> String {
-        func names(_ kinds: [AlertKind]) -> String { kinds.map { visit.name(of: $0).lowercased() }.joined(separator: "; ") }
+        func names(_ kinds: [AlertKind]) -> String {
+            kinds.map { visit.name(of: $0).lowercased() }.joined(separator: "; ")
+        }
         switch self {
         case .quiet: return visit.tr("No notifications. The evening letter and the cabinet stay as they are.")
         case .everything: return visit.tr("A notification of every event: there may be many in a day.")
         case .important:
             let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) }
-            let rung: [AlertKind] = channels.contains(.push) ? kinds.filter { $0.isOn(by: .push) && !mailed.contains($0) } : []
+            let rung: [AlertKind] =
+                channels.contains(.push) ? kinds.filter { $0.isOn(by: .push) && !mailed.contains($0) } : []
             return visit.tr("At once: %@.", names(mailed))
                 + (rung.isEmpty ? "" : " " + visit.tr("On the telephone also: %@.", names(rung)))
         }

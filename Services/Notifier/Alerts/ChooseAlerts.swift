@@ -48,7 +48,9 @@ struct ChooseAlerts: Sendable {
         let preset: AlertPreset = try await visit.formReader().read(Self.preset)
         try await database.transaction { tx in
             let chosen = try ticks(of: visit, in: tx).compactMap { tick in
-                preset.isOn(tick.kind, by: tick.channel).map { (child: tick.child, kind: tick.kind, channel: tick.channel, isOn: $0) }
+                preset.isOn(tick.kind, by: tick.channel).map {
+                    (child: tick.child, kind: tick.kind, channel: tick.channel, isOn: $0)
+                }
             }
             try AlertChoices.choose(chosen, for: visit.viewer.personID, in: tx)
         }

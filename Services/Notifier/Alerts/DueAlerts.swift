@@ -33,7 +33,9 @@ struct DueAlerts: Sendable {
         hours = try QuietHours.of(people, in: tx)
         waiting = Dictionary(grouping: alerts, by: \.person)
             .mapValues { $0.map { (notice: $0.notice, kind: AlertKind(rawValue: $0.kind)) } }
-        notices = Dictionary(try Self.withForecasts(Notice.these(alerts.map(\.notice), in: tx), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        notices = Dictionary(
+            try Self.withForecasts(Notice.these(alerts.map(\.notice), in: tx), in: tx).map { ($0.id, $0) },
+            uniquingKeysWith: { $1 })
         earlierMarks = try Self.earlierMarks(of: notices.values.filter { $0.kind == .mark }.map(\.id), by: channel, in: tx)
         let ids = Array(Set(notices.values.map(\.childID)))
         children = Dictionary(try Directory.children(ids, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })

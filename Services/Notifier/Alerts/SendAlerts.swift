@@ -86,7 +86,9 @@ struct SendAlerts: RepeatedWork {
     }
 
     /// Writes the letters, without what another reader at the same address is told in the same words.
-    private func letters(_ posts: [Post], _ due: DueAlerts, at now: Date, in tx: borrowing Transaction) throws -> [QueuedLetter] {
+    private func letters(_ posts: [Post], _ due: DueAlerts, at now: Date, in tx: borrowing Transaction) throws
+        -> [QueuedLetter]
+    {
         func mail(_ notice: Notice, _ post: Post) -> SharedAddresses.Mail {
             let line: String = due.words(for: post.person, pages.catalogue).lineWithValue(notice, isWoman: false)
             return SharedAddresses.Mail(

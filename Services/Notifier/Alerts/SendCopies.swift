@@ -93,7 +93,8 @@ struct SendCopies: Sendable {
         }
         func mail(_ letter: QueuedLetter) -> SharedAddresses.Mail {
             let language: Language = readers[letter.personID]?.language ?? .russian
-            return SharedAddresses.Mail(to: letter.personID, at: letter.email, about: said.id, telling: language.rawValue, now: now)
+            return SharedAddresses.Mail(
+                to: letter.personID, at: letter.email, about: said.id, telling: language.rawValue, now: now)
         }
         let covered: [SharedAddresses.Mail: Date] = try SharedAddresses.covered(among: letters.map(mail), in: tx)
         try LetterQueue.add(letters.filter { covered[mail($0)] == nil }, at: now, in: tx)

@@ -140,7 +140,8 @@ extension SubscriptionPage {
         let presets: [Preset] = children.isEmpty ? [] : Self.presets(of: kinds, by: offered.all, choices, visit)
         self.init(
             title: visit.tr("Subscription"), evening: children.isEmpty ? nil : rhythm, presets: presets,
-            isOwnChoice: !presets.contains(where: \.isChosen), quietHours: "\(hours.from.hour):00–\(hours.until.hour):00",
+            isOwnChoice: !presets.contains(where: \.isChosen),
+            quietHours: "\(hours.from.hour):00–\(hours.until.hour):00",
             parts: children.map { child in
                 part(
                     child.id, child.name?.given ?? child.accountNumber, child.accent.rawValue,
@@ -157,7 +158,8 @@ extension SubscriptionPage {
     }
 
     private static func presets(
-        of offered: [(about: UUID, kinds: [AlertKind])], by channels: [AlertChannel], _ choices: AlertChoices, _ visit: Visit
+        of offered: [(about: UUID, kinds: [AlertKind])], by channels: [AlertChannel], _ choices: AlertChoices,
+        _ visit: Visit
     ) -> [Preset] {
         let kinds: [AlertKind] = offered.flatMap(\.kinds).withoutRepeats
         return AlertPreset.allCases.map { preset in
@@ -168,7 +170,8 @@ extension SubscriptionPage {
                 }
             }
             return Preset(
-                value: preset.rawValue, title: preset.title(visit), explanation: preset.explanation(of: kinds, by: channels, visit),
+                value: preset.rawValue, title: preset.title(visit),
+                explanation: preset.explanation(of: kinds, by: channels, visit),
                 isChosen: offered.allSatisfy { one in one.kinds.allSatisfy { agrees($0, about: one.about) } })
         }
     }

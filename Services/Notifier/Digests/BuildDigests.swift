@@ -80,7 +80,9 @@ extension Digests {
                 first.further = written.dropFirst().map(\.letter)
                 // The cabinet has one letter of a day to read again.
                 if written.count > 1, let whole = write(guardian, token, material, styles, at: now) { first.content = whole.content }
-                if first.further.isEmpty { mails[first.letter.id] = first.guardian.mail(from: material, until: until, now: now) }
+                if first.further.isEmpty {
+                    mails[first.letter.id] = first.guardian.mail(from: material, until: until, now: now)
+                }
                 letters.append(first)
             }
         }

@@ -27,7 +27,9 @@ extension Digests {
     ///
     /// - Parameter mails: by the identifier of the digest.
     /// - Returns: the digests that need no letter.
-    static func settleShared(_ mails: [UUID: SharedAddresses.Mail], at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
+    static func settleShared(_ mails: [UUID: SharedAddresses.Mail], at now: Date, in tx: borrowing Transaction) throws
+        -> Set<UUID>
+    {
         let covered: [SharedAddresses.Mail: Date] = try SharedAddresses.covered(among: Array(mails.values), in: tx)
         let shared: [(id: UUID, until: Date)] = mails.compactMap { id, mail in covered[mail].map { (id, $0) } }
         guard !shared.isEmpty else { return [] }

@@ -16,7 +16,8 @@ enum SharedAddresses {
         ///   - telling: equal for two readers only if their letters say the same of it.
         ///   - period: the time of which a digest tells; nil for what tells of one thing.
         init(
-            to person: UUID, at address: String, about subject: UUID, telling: String, period: (since: Date, until: Date)? = nil,
+            to person: UUID, at address: String, about subject: UUID, telling: String,
+            period: (since: Date, until: Date)? = nil,
             now: Date
         ) {
             id = .derived(from: subject, "\(address.lowercased())\n\(telling)")
@@ -32,8 +33,10 @@ enum SharedAddresses {
     static func covered(among mails: [Mail], in tx: borrowing Transaction) throws -> [Mail: Date] {
         guard !mails.isEmpty else { return [:] }
         // In an order that is the same in every copy, so that copies never wait in a ring.
-        let firsts: [Mail] = Dictionary(mails.map { ($0.id, $0) }) { ($1.since, $1.person) < ($0.since, $0.person) ? $1 : $0 }
-            .values.sorted { $0.id < $1.id }
+        let firsts: [Mail] = Dictionary(mails.map { ($0.id, $0) }) {
+            ($1.since, $1.person) < ($0.since, $0.person) ? $1 : $0
+        }
+        .values.sorted { $0.id < $1.id }
         let rows: [(UUID, UUID, Date, Date)] = try tx.rows(
             """
             insert into mailed as known (id, person_id, since, until)
@@ -42,11 +45,15 @@ enum SharedAddresses {
             on conflict (id) do update set person_id = known.person_id
             returning id, person_id, since, until
             """, as: UUID.self, UUID.self, Date.self, Date.self)
-        let known: [UUID: (person: UUID, since: Date, until: Date)] = Dictionary(rows.map { ($0.0, ($0.1, $0.2, $0.3)) }) { $1 }
+        let known: [UUID: (person: UUID, since: Date, until: Date)] = Dictionary(
+            rows.map { ($0.0, ($0.1, $0.2, $0.3)) }
+        ) { $1 }
         var covered: [Mail: Date] = [:]
         for mail in mails {
             // The database rounds a moment.
-            guard let first = known[mail.id], first.person != mail.person, first.since <= mail.since + 0.001 else { continue }
+            guard let first = known[mail.id], first.person != mail.person, first.since <= mail.since + 0.001 else {
+                continue
+            }
             covered[mail] = first.until
         }
         return covered

@@ -201,7 +201,8 @@ struct StoredFacts: Codable, Sendable {
         case .service where category != nil: try .documentEnds(category: required(category), lastDay: required(until))
         case .service where isWanted != nil:
             try .mealChangedByPupil(
-                meal: required(meal), day: required(until), isStanding: required(isStanding), isWanted: required(isWanted))
+                meal: required(meal), day: required(until), isStanding: required(isStanding),
+                isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)
         case .loan: try .loanReminder(state(), title: required(text), dueOn: required(until))

@@ -88,7 +88,8 @@ enum WhenSomethingHappens {
             id: purchase(of: sale.saleID), childID: sale.personID, schoolID: sale.schoolID, day: sale.day,
             at: sale.soldAt, audience: .family, topic: .meals,
             facts: .purchase(
-                bill(sale.tillName, sale.items, sale.amount, fromBudget: sale.fromBudget, subsidies: sale.fromSubsidies),
+                bill(
+                    sale.tillName, sale.items, sale.amount, fromBudget: sale.fromBudget, subsidies: sale.fromSubsidies),
                 kind: sale.kind, meal: sale.meal),
             version: version)
     }
@@ -99,7 +100,9 @@ enum WhenSomethingHappens {
             id: purchase(of: undone.saleID), childID: undone.personID, schoolID: undone.schoolID, day: undone.day, at: undone.at,
             audience: .family, topic: .meals,
             facts: .purchase(
-                bill(undone.tillName, undone.items, undone.amount, fromBudget: undone.fromBudget, subsidies: undone.fromSubsidies),
+                bill(
+                    undone.tillName, undone.items, undone.amount, fromBudget: undone.fromBudget,
+                    subsidies: undone.fromSubsidies),
                 kind: .personal, meal: nil),
             // Facts have no version; this one comes after the sale.
             version: version + 1, isEnded: true)
@@ -143,7 +146,8 @@ enum WhenSomethingHappens {
             id: Self.refusal(of: refusal.saleID), childID: refusal.personID, schoolID: refusal.schoolID,
             day: refusal.day, at: refusal.at, audience: .guardians, topic: .meals,
             facts: .refusal(
-                bill(refusal.tillName, refusal.items, refusal.amount, fromBudget: refusal.fromBudget), kind: refusal.kind,
+                bill(refusal.tillName, refusal.items, refusal.amount, fromBudget: refusal.fromBudget),
+                kind: refusal.kind,
                 reason: refusal.reason, bannedGoods: refusal.banned?.map(\.name).joined(separator: ", ")),
             version: version)
     }

@@ -67,7 +67,8 @@ struct Words: Sendable {
         case .movement(let kind, let amount): return movement(kind, amount)
         case .recount(let amount, let causes, let first, let last): return recount(amount, causes, from: first, to: last)
         case .lowBalance(let available, let threshold):
-            let left: String = tr("Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
+            let left: String = tr(
+                "Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
             return joined(left, notice.forecast.map(lasts))
         case .service(let news, let title): return service(news, title)
         case .documentEnds(_, let lastDay):

@@ -62,7 +62,9 @@ extension CanteenOfTests {
         return (budget + [ledger.balances[canteen.masha] ?? .zero]).map { $0.kopecks / 100 }
     }
 
-    @Test("A family is told its share of an ordered meal, and of one that a note cancels") func familyShare() async throws {
+    @Test("A family is told its share of an ordered meal, and of one that a note cancels") func familyShare()
+        async throws
+    {
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen

@@ -167,7 +167,9 @@ import Web
             func told() async throws -> [String] {
                 try await canteen.database.rows(
                     "select body from outbox where type = \(PupilChangedMeal.name) order by seq", as: Data.self
-                ).map { try EventCoding.decoder.decode(Letter.self, from: $0).data }.map { "\($0.isStanding) \($0.isWanted)" }
+                ).map { try EventCoding.decoder.decode(Letter.self, from: $0).data }.map {
+                    "\($0.isStanding) \($0.isWanted)"
+                }
             }
             let mother = try await counter.mother()
             #expect(try await mother.post(orders, form.merging(["wanted": "yes"]) { $1 }).status == .seeOther)

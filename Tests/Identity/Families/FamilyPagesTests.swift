@@ -52,7 +52,8 @@ import Web
                 #expect(try await olga.post(path, [names + "consent": shown.last ?? ""]).status == .seeOther)
             }
             #expect(try await asked().isEmpty)
-            let given: [UUID] = try await school.database.rows("select person_id from consent where given", as: UUID.self)
+            let given: [UUID] = try await school.database.rows(
+                "select person_id from consent where given", as: UUID.self)
             #expect(given.sorted() == people.sorted())
         }
     }

@@ -80,7 +80,9 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await !mother.get(school.diary).body.contains("Тема:"))
             #expect(try await teacher.post(school.lesson, ["topic": "Клетка <живая>"]).status == .seeOther)
-            #expect(try await mother.get(school.diary).body.components(separatedBy: "Тема: Клетка &lt;живая&gt;").count == 2)
+            #expect(
+                try await mother.get(school.diary).body.components(separatedBy: "Тема: Клетка &lt;живая&gt;").count == 2
+            )
         }
     }
 

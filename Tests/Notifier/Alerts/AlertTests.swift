@@ -189,7 +189,8 @@ import Testing
             }
             #expect(try await offered() == ["quiet", "everything"])
             for preset in ["everything", "quiet", "important"] {
-                #expect(try await browser.post("/notifier/subscription/preset", [("preset", preset)]).status == .seeOther)
+                #expect(
+                    try await browser.post("/notifier/subscription/preset", [("preset", preset)]).status == .seeOther)
                 #expect(try await offered() == AlertPreset.allCases.map(\.rawValue).filter { $0 != preset })
                 let page: String = try await browser.get("/notifier/subscription").body
                 let ticks: [Bool] = page.matches(of: /name="on" value="[^"]+"( checked)?/).map { $0.output.1 != nil }

@@ -139,7 +139,8 @@ import Testing
         try await school.withClient { [school] client in
             for path in ["/notifier/home", "/notifier/letters", "/notifier/subscription"] {
                 let page = try await school.get(client, path, school.aunt).1
-                #expect(page.contains("Его должен дать родитель") && !page.contains("/identity/family/consents"), "\(path)")
+                #expect(
+                    page.contains("Его должен дать родитель") && !page.contains("/identity/family/consents"), "\(path)")
             }
         }
     }

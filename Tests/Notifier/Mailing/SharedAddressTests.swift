@@ -23,7 +23,8 @@ import Testing
         }
         let rights: RightsChanged = RightsChanged(personID: father, version: 1, roles: [], children: children)
         let contact: ContactChanged = ContactChanged(
-            personID: father, version: 1, email: address, emailConfirmed: true, phone: nil, language: "ru", ended: false)
+            personID: father, version: 1, email: address, emailConfirmed: true, phone: nil, language: "ru", ended: false
+        )
         try await school.database.transaction { tx in
             try Directory.apply([Told(rights)], in: tx)
             try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
@@ -32,11 +33,13 @@ import Testing
 
     /// Builds the evening's letters one reader at a time, as two copies of the service would.
     private func letters() async throws -> [QueuedLetter] {
-        let digests: Digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
+        let digests: Digests = Digests(
+            pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
         let evening: Date = school.evening
         var letters: [QueuedLetter] = []
         for _ in 1...3 {
-            letters += try await school.database.transaction { try digests.build(at: evening, limit: 1, in: $0) }.letters
+            letters += try await school.database.transaction { try digests.build(at: evening, limit: 1, in: $0) }
+                .letters
         }
         return letters
     }

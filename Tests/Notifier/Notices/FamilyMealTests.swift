@@ -40,8 +40,10 @@ import Testing
     }
 
     @Test("a sum is the family's share, without the budget's part and subsidies") func share() {
-        #expect(WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1).listedAmount == Money(kopecks: 7_450))
-        guard case .refusal(let bill, _, _, _) = WhenSomethingHappens.notice(of: SaleRefused.example, version: 1).facts else {
+        #expect(
+            WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1).listedAmount == Money(kopecks: 7_450))
+        guard case .refusal(let bill, _, _, _) = WhenSomethingHappens.notice(of: SaleRefused.example, version: 1).facts
+        else {
             Issue.record("a refused sale is no refusal")
             return
         }

@@ -73,7 +73,9 @@ extension SecurityPage {
                     id: "kid-\(child.id.text)", name: child.name?.given ?? child.pupilCode, className: child.className?.text, state: nil),
                 accent: child.accent.rawValue,
                 cards: cards.map {
-                    Row($0, mayBlock: read.mayBlock.contains(child.id), needsParent: read.ofParents.contains($0.id), visit)
+                    Row(
+                        $0, mayBlock: read.mayBlock.contains(child.id), needsParent: read.ofParents.contains($0.id),
+                        visit)
                 },
                 hasCards: !cards.isEmpty)
         }
