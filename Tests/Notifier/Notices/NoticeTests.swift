@@ -101,6 +101,36 @@ import Testing
         }
     }
 
+    @Test("AC-08: a family that is charged more by a recount is told once, with the days and the cause")
+    func recount() async throws {
+        try await school.open()
+        let account: AccountState = AccountState(
+            accountID: .v7(), version: 3, personID: school.masha, schoolID: school.school, accountNumber: "0000000000",
+            balance: .zero, held: .zero, dailyLimit: nil, spentToday: .zero, day: school.day, isOpen: true)
+        let corrections: [MealCorrection] = [1, 2].map {
+            MealCorrection(
+                correctionID: .v7(), chargeID: .v7(), saleID: .v7(), day: school.day - $0, month: school.day,
+                cause: .withdrawn, family: Money(roubles: -88), subsidies: .zero, claimed: [], returned: [])
+        }
+        let recount: MealsRecounted = MealsRecounted(
+            recountID: .v7(), personID: school.masha, schoolID: school.school, corrections: corrections, by: .v7(),
+            at: school.at(9), account: account)
+        try await school.database.transaction { tx in
+            try NotifierHearings.tell([Received(recount), Received(recount)], in: tx) {
+                WhenSomethingHappens.notice(of: $0.event, version: $0.version)
+            }
+        }
+        #expect(try await school.database.rows("select kind from notice", as: String.self) == ["movement"])
+        let school = school
+        try await school.withClient { client in
+            let (_, page) = try await school.get(client, "/notifier/home", school.mother)
+            #expect(page.contains("дополнительно списано 176\u{a0}₽: льгота не действовала"))
+            for other in [school.masha, school.aunt] {
+                #expect(try await !school.get(client, "/notifier/home", other).1.contains("Перерасчёт"))
+            }
+        }
+    }
+
     @Test("AC-09, BY-04: money that moves without a purchase is told to the guardians, and what is held cannot be spent") func movements() async throws {
         try await school.open()
         let account = AccountState(

@@ -1,0 +1,63 @@
+"""A document that comes late: from the deputy head's form to the family's statement."""
+import re
+
+from conftest import DESK, PHONE, fits, reloaded, submit, wait_for
+from playwright.sync_api import expect
+
+SCHOOL = "(select id from canteen.directory_school where name = 'Школа «Набережная»')"
+
+
+def test_a_late_document_is_recounted(visitor, demo):
+    """SM-3, SM-12: her first page and the month's check name it; one press repays the family, not the supplier."""
+    child, school, day, sale = demo.ask(f"""
+        select s.person_id, s.school_id, s.day, s.id from canteen.sale s
+        join canteen.directory_pupil p on p.id = s.person_id join canteen.directory_class c on c.id = p.class_id
+        where s.school_id = {SCHOOL} and s.state = 'completed' and s.undone_because is null and s.class_id is not null
+            and c.grade >= 5 and s.meal = 'lunch' and s.portions is not null and s.amount_kopecks >= 8200
+            and s.budget_kopecks + s.subsidy_kopecks = 0
+            and not exists (select from canteen.meal_entitlement e where e.person_id = s.person_id)
+            and not exists (select from canteen.known_refund r where r.person_id = s.person_id)
+            and not exists (select from canteen.sale o where o.person_id = s.person_id and o.day = s.day and o.id <> s.id)
+        order by s.day desc, s.person_id desc limit 1""")[0]
+    [[number]] = demo.ask(f"select number from ledger.meals_account where person_id = '{child}'")
+    day = str(day)
+
+    page = visitor("deputyHead", DESK).go("/canteen/categories")
+    page.get_by_role("link", name="Малоимущие семьи", exact=True).click()
+    page.get_by_text("Добавить ребёнка").click()
+    form = page.locator("form", has=page.get_by_label("Ученик"))
+    form.get_by_label("Ученик").select_option(child)
+    form.get_by_label("Документ", exact=True).fill("Справка")
+    for field in ("from", "until"):
+        form.locator(f"[name={field}]").fill(day)
+    submit(page, "Назначить категорию")
+
+    accountant = visitor("accountant", PHONE)
+    page = accountant.go("/ledger/desk")
+    waiting = page.get_by_role("link", name=re.compile("нужно пересчитать питание"))
+    for _ in reloaded(page):
+        if waiting.count():
+            break
+    page = accountant.go(f"/canteen/schools/{school}/month/checks?month={day[:7]}")
+    page.locator("#unclaimed").evaluate("part => part.open = true")
+    expect(page.locator("#unclaimed")).to_contain_text(number)
+    page.locator("#unclaimed").get_by_role("link", name="Пересчитать").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Перерасчёт питания")
+    row = page.get_by_role("row").filter(has=page.locator(f"a[href*='{child}']"))
+    expect(row).to_contain_text("действует льгота")
+    expect(row).to_contain_text("+82,00")
+    fits(page)
+    page.get_by_label("Причина исправления").fill("Справку принесли позже")
+    submit(page, "Пересчитать")
+    expect(page.get_by_role("heading", name="Пересчитывать нечего")).to_be_visible()
+    expect(page.locator("main")).to_contain_text("Справку принесли позже")
+
+    moved = demo.ask(f"""
+        select a.kind || ' ' || e.amount from ledger.charge k join ledger.correction c on c.about_id = k.id
+        join ledger.entry e on e.transfer_id = c.id join ledger.account a on a.id = e.account_id
+        where k.sale_id = '{sale}' order by 1""")
+    assert moved == [["meals 8200"], ["municipality -8200"]]
+    page = accountant.go(f"/ledger/children/{child}/statement")
+    expect(page.locator("main")).to_contain_text("Перерасчёт питания за")
+    wait_for(lambda: demo.ask(f"select 1 from canteen.known_correction where sale_id = '{sale}'"), "the sheet has it")
+    wait_for(lambda: demo.ask(f"select 1 from notifier.notice where child_id = '{child}' and facts ? 'causes'"), "the family is told")
