@@ -64,10 +64,10 @@ def test_clubs_and_the_term_open_from_the_diary(visitor, family, size):
     with page.expect_navigation():
         page.get_by_role("link", name="Как идёт четверть").click()
     figures = page.locator("main dl > div")
-    expect(figures).to_have_count(6)
+    expect(figures).to_have_count(5)
     expect(figures.filter(has_text="Рейтинг в школе")).to_contain_text(re.compile(r"\d+ из \d+"))
-    expect(figures.filter(has_text="Готовность к ЕГЭ")).to_contain_text("нет данных")
-    for place in range(6):
+    expect(figures.filter(has_text="Готовность к ЕГЭ")).to_have_count(0)
+    for place in range(5):
         formula = figures.nth(place).locator("details p").first
         expect(formula).to_be_hidden()
         figures.nth(place).locator("summary").click()

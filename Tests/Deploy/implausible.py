@@ -33,6 +33,9 @@ QUESTIONS = {
     "most of the school has not come": """
         select count(distinct person_id) from access.passage where day = (timestamptz '{played}' at time zone '{zone}')::date
         having count(distinct person_id) < 780""",
+    "somebody fails more than four subjects in one period": """
+        select person_id, part from journal.result where value = '2' and not ended and set_at <= '{played}'
+        group by person_id, year, part having count(*) > 4""",
     "the subject teacher's classes have no marks": """
         select count(*) from journal.mark m join journal.lesson l on l.id = m.lesson_id
         join journal.directory_person p on p.id = l.recorded_by where p.roster_number = '{teacher}' having count(*) = 0""",

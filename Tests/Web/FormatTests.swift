@@ -62,6 +62,15 @@ import Testing
         ("3 триместр", "Trimester 3"), ("Осенний семестр", "Осенний семестр"), ("четверть", "четверть"),
     ])
     func terms(name: String, said: String) {
-        #expect(english.term(name) == said && russian.term(name) == name)
+        #expect(english.term(name) == said)
+    }
+
+    @Test("in Russian a term's bare number gets its ending, and other names stay as the school wrote them")
+    func russianTerms() {
+        let ended = ["2 четверть": "2-я четверть", "1 полугодие": "1-е полугодие", "3 триместр": "3-й триместр"]
+        for (name, said) in ended { #expect(russian.term(name) == said) }
+        for name in ["2-я четверть", "II четверть", "Вторая четверть", "Осенний семестр", "четверть", "2 этап"] {
+            #expect(russian.term(name) == name)
+        }
     }
 }

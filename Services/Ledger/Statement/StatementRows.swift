@@ -139,7 +139,10 @@ struct StatementRows {
             parts.append(line.happening == .payout ? visit.tr("order no. %@", receipt) : visit.tr("receipt no. %@", receipt))
         }
         if line.isOffline { parts.append(visit.tr("sold without a connection on %@", visit.date(line.day))) }
-        if let by = line.by, line.happening != .charge(.service) { parts.append(who(by, isStaff: line.happening.isOfStaff, keeper: line.keeper)) }
+        if let by = line.by, line.happening != .charge(.service) {
+            let named = who(by, isStaff: line.happening.isOfStaff, keeper: line.keeper)
+            parts.append(by == visit.viewer.personID ? visit.tr("made by you") : named)
+        }
         if line.isReversed { parts.append(visit.tr("given back later")) }
         return parts.joined(separator: "; ")
     }

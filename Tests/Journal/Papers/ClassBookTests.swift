@@ -101,7 +101,7 @@ import Web
             let stored = try await Self.stored(year).filter { ["11", "12", "01"].contains($0.date.suffix(2)) }
             #expect(Set(book.cells) == Set(stored.filter { $0.date == "01.01" || !$0.date.hasSuffix(".01") }))
             #expect(book.spreads.first { $0.gradebook.hasSuffix("1 группа") }?.surnames == ["Агапов", "Белова", "Власов"])
-            #expect(book.pages.allSatisfy { $0.contains("2 четверть, 2026/27 учебный год") })
+            #expect(book.pages.allSatisfy { $0.contains("2-я четверть, 2026/27 учебный год") })
             #expect(book.pages.first { $0.contains("Общие сведения") && $0.contains("Агапов") }?.contains("Громова") == false)
         }
     }

@@ -34,7 +34,7 @@ struct PrintedSpreads {
         for (place, words) in try await PrintedText.words(of: pdf).enumerated() {
             // Only there are dates turned.
             let dates = words.filter { $0.text.wholeMatch(of: /\d\d\.\d\d/) != nil && $0.bottom - $0.top > $0.right - $0.left }
-            guard !dates.isEmpty, let title = pages[place].firstMatch(of: /(?m)^ *(.+?) +· +(\d четверть) *$/) else { continue }
+            guard !dates.isEmpty, let title = pages[place].firstMatch(of: /(?m)^ *(.+?) +· +(\d-я четверть) *$/) else { continue }
             let names = words.filter { surnames.contains($0.text) }.sorted { $0.top < $1.top }
             read(words, dates.sorted { $0.left < $1.left }, names, of: String(title.1), in: String(title.2), sheet: place + 1)
         }

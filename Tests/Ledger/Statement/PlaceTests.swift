@@ -176,7 +176,7 @@ import Testing
                         .run(in: tx, school.outbox, at: school.now)
                 }
             }
-            let (you, accountant) = isRussian ? ("вы", "бухгалтер") : ("you", "accountant")
+            let (you, accountant) = isRussian ? ("ваша операция", "бухгалтер") : ("made by you", "accountant")
             let cardName = isRussian ? "карта ···· 4477" : "card ···· 4477"
             expected[card] = (cardName, "\(cardName); \(you)")
             expected[back] = (cardName, "\(cardName); \(accountant)")

@@ -13,6 +13,8 @@ from past.topics import Written
 
 #: With fewer marks in a period nobody is assessed.
 FEWEST_MARKS = 3
+#: Only in these subjects does a weak pupil fail a period; other teachers give no «2» that his other marks do not make up for.
+STRICT_SUBJECTS = {"Русский язык", "Математика", "Алгебра", "Геометрия"}
 
 
 @dataclass
@@ -86,6 +88,18 @@ def marks(
     `left` has a lesson's period, and in how many more lessons its teacher means to give everybody enough marks there.
     """
     asked: Counter[tuple[str, str, int]] = Counter()
+    # Twice the points above an average of 2.5.
+    spare: Counter[tuple[str, str, int]] = Counter()
+
+    def ask(pupil: Pupil, lesson: Lesson, period: int, weight: int = 1) -> str:
+        key = pupil.number, lesson.subject, period
+        mark = pupil.mark(lesson.day >= half, chance)
+        if mark == "2" and lesson.subject not in STRICT_SUBJECTS and spare[key] < weight:
+            mark = "3"
+        asked[key] += 1
+        spare[key] += weight * (2 * int(mark) - 5)
+        return mark
+
     for one in written:
         lesson = one.lesson
         period, lessons = left.get(lesson, (0, 0))
@@ -94,8 +108,7 @@ def marks(
             continue
         if one.work:
             for pupil in present:
-                asked[pupil.number, lesson.subject, period] += 1
-                mark = pupil.mark(lesson.day >= half, chance)
+                mark = ask(pupil, lesson, period, int(one.work[1] or 1))
                 yield [pupil.number, lesson.day, lesson.number, "", mark, one.work[1], one.work[0], ""]
                 if one.work[0].startswith("Диктант"):
                     # It has a task of its own, and a mark for that.
@@ -104,8 +117,7 @@ def marks(
             turns = sorted((asked[pupil.number, lesson.subject, period], chance.random(), place) for place, pupil in enumerate(present))
             owed = sum(max(0, FEWEST_MARKS - count) for count, *_ in turns)
             for pupil in (present[place] for *_, place in turns[:max(chance.randint(3, 5), math.ceil(owed / lessons) if lessons else 0)]):
-                asked[pupil.number, lesson.subject, period] += 1
-                mark = pupil.mark(lesson.day >= half, chance)
+                mark = ask(pupil, lesson, period)
                 yield [pupil.number, lesson.day, lesson.number, "", mark, "", "", chance.choice(NOTES) if mark > "2" else ""]
 
 

@@ -17,6 +17,8 @@ struct StatisticsPage: Page {
         let reckoning: String?
         /// The address of the page that lists the counted items.
         let address: String?
+        /// False for a figure that means nothing in the child's grade. Programs get it all the same, at its place.
+        var isShown: Bool = true
     }
 
     static let template = "statistics/show"
@@ -67,7 +69,7 @@ extension StatisticsPage {
         accent = read.child.accent.rawValue
         updated =
             read.updated.map { visit.tr("Last mark: %@", visit.format.moment($0, now: visit.now)) } ?? visit.tr("no data")
-        figures = Self.marks(read, visit) + [Self.readiness(read.readiness, visit)] + Self.missed(read, visit)
+        figures = Self.marks(read, visit) + [Self.readiness(read, visit)] + Self.missed(read, visit)
     }
 
     /// Returns the figures that come from marks: rank in the school, rank in the region and «quality of knowledge».
@@ -95,14 +97,18 @@ extension StatisticsPage {
         ]
     }
 
-    private static func readiness(_ found: ExamReadiness?, _ visit: Visit) -> Figure {
-        Figure(
-            title: visit.tr("Readiness for the final exam"), value: found.map { "\($0.percent)\u{a0}%" } ?? visit.tr("no data"),
-            change: nil,
+    /// Returns the readiness for the state exam, which only grades 9 to 11 have before them.
+    private static func readiness(_ read: Reading, _ visit: Visit) -> Figure {
+        let found = read.readiness
+        let grade = read.child.className?.grade ?? 0
+        return Figure(
+            title: grade == 9 ? visit.tr("Readiness for the exam of grade 9") : visit.tr("Readiness for the final exam"),
+            value: found.map { "\($0.percent)\u{a0}%" } ?? visit.tr("no data"), change: nil,
             formula: found == nil
                 ? visit.tr("It stands here when the school has written a trial exam.")
                 : visit.tr("In how many subjects the last trial exam of this school year was passed, with a 3 or better."),
-            reckoning: found.map { $0.marks.map { "\($0.subject): \($0.mark)" }.joined(separator: ", ") + "." }, address: nil)
+            reckoning: found.map { $0.marks.map { "\($0.subject): \($0.mark)" }.joined(separator: ", ") + "." },
+            address: nil, isShown: grade >= 9)
     }
 
     private static func missed(_ read: Reading, _ visit: Visit) -> [Figure] {

@@ -47,12 +47,12 @@ import Web
 
             let sheet = try await PrintedText.pages(of: try await classTeacher.bytes(reported.ofClass + "/view.pdf?kind=sheet&part=1"))
             let printed = sheet.joined().replacing("\u{a0}", with: " ")
-            for words in ["Набережная", "Ведомость класса: 7 «Б»", "1 четверть, 2026/27", "20.11.2026", "Громова", "Ученик125", "62,96"] {
+            for words in ["Набережная", "Ведомость класса: 7 «Б»", "1-я четверть, 2026/27", "20.11.2026", "Громова", "Ученик125", "62,96"] {
                 #expect(printed.contains(words), "\(words)")
             }
             let summary = try await ShownReport.read(by: classTeacher, at: reported.ofClass + "/view?kind=summary")
             #expect(summary.table()?.columns.map(\.title) == ["Период", "Биология", "Решение педсовета"])
-            #expect(summary.lines().count == 28 * 5 && summary.lines().first == "Агапов Егор | 1 четверть | 2")
+            #expect(summary.lines().count == 28 * 5 && summary.lines().first == "Агапов Егор | 1-я четверть | 2")
         }
     }
 
@@ -207,7 +207,7 @@ import Web
         try await school.serve { [school, reported] client in
             let report = try await ShownReport.read(
                 by: school.reader(school.classTeacher, client), at: reported.ofClass + "/view?kind=summary")
-            #expect(report.lines().dropFirst(10) == ["Ученик100 Иван | 1 четверть | 4", "Ученик100 Иван | выбыл 10.11"])
+            #expect(report.lines().dropFirst(10) == ["Ученик100 Иван | 1-я четверть | 4", "Ученик100 Иван | выбыл 10.11"])
         }
     }
 

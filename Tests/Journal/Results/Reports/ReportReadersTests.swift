@@ -175,7 +175,7 @@ import Testing
             #expect(try await egor(in: first) == "Агапов Егор | 3 | 3,00 | 0 | 0")
             #expect(try await egor(in: second) == "Агапов Егор | 4 | 4,00 | 0 | 0")
             let printed = try await PrintedText.pages(of: try await head.bytes(first + "/report.pdf?kind=summary")).joined()
-            #expect(printed.contains("Сохранённая копия") && printed.contains(/Агапов Егор +1 четверть +3/))
+            #expect(printed.contains("Сохранённая копия") && printed.contains(/Агапов Егор +1-я четверть +3/))
             #expect(try await school.reader(school.classTeacher, client).get(first).status == .notFound)
 
             let stored = try await school.database.rows("select content::text from report_copy", as: String.self)
