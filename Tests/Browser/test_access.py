@@ -38,7 +38,7 @@ def test_what_is_wrong_at_registration_stands_beside_its_field(visitor, demo, gu
     page.get_by_label("Придумайте логин").fill("ab")
     page.get_by_label("Придумайте пароль").fill("12345678")
     page.get_by_label("Пароль ещё раз").fill("87654321")
-    page.get_by_label("Я согласен на обработку моих персональных данных").check()
+    page.get_by_label("Даю согласие на обработку моих персональных данных").check()
     # The browser finds these before anything is sent.
     register = page.get_by_role("button", name="Зарегистрироваться")
     register.click()

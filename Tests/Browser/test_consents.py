@@ -92,8 +92,8 @@ def test_consents_are_given_at_registration_counted_at_school_and_taken_back(vis
     # The words themselves stand beside the box.
     page.locator("details summary").first.click()
     expect(page.locator("details p").first).to_be_visible()
-    page.get_by_label("Я согласен на обработку моих персональных данных").check()
-    page.get_by_label("Как родитель я согласен на обработку данных моего ребёнка").check()
+    page.get_by_label("Даю согласие на обработку моих персональных данных").check()
+    page.get_by_label("Как родитель даю согласие на обработку данных моего ребёнка").check()
     fills(page, password=PASSWORD, repeated=PASSWORD)
     submit(page, "Зарегистрироваться")
     expect(page.get_by_role("heading", name="Регистрация успешно завершена")).to_be_visible()

@@ -58,7 +58,7 @@ def test_another_adult_sees_what_he_was_given_until_it_is_taken_away(visitor, de
     for label, text in (("Фамилия", "Орлова"), ("Имя", "Нина"), ("Придумайте логин", login), ("Придумайте пароль", PASSWORD),
                         ("Пароль ещё раз", PASSWORD), ("Мобильный телефон или эл. почта", f"{login}@example.org")):
         other.get_by_label(label, exact=True).fill(text)
-    other.get_by_label("Я согласен на обработку моих персональных данных").check()
+    other.get_by_label("Даю согласие на обработку моих персональных данных").check()
     submit(other, "Зарегистрироваться")
     sign_in(other, login, PASSWORD)
     other.goto(f"/journal/children/{child.id}/diary")
@@ -165,7 +165,7 @@ def test_both_parents_decide_alike(visitor, demo):
         expect(page.locator("li", has_text="по спискам школы").first).to_be_visible()
         page.goto(f"/identity/children/{child}/looks")
         expect(page.get_by_role("heading", level=1)).to_have_text("Кто смотрел")
-        assert page.locator("li", has_text="второй взрослый").count() == 0
+        assert page.locator("li", has_text="приглашённый взрослый").count() == 0
 
 
 def test_a_transfer_to_another_school_is_seen_from_both_sides(visitor, guardian, second_school):

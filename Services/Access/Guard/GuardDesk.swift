@@ -57,7 +57,7 @@ extension GuardDesk {
         list = try await InsideList(for: visit, database)
         fire = read.fire
         rollCall = read.call.flatMap {
-            $0.isRunning(at: now) ? visit.tr("A roll call is going on since %@", visit.format.time($0.beganAt)) : nil
+            $0.isRunning(at: now) ? visit.tr("A roll call has been running since %@", visit.format.time($0.beganAt)) : nil
         }
         rollCallAddress = Routes.address("/access/roll-call", query: ["school": school])
         (refused, lines) = (read.refused, read.lines)

@@ -46,8 +46,8 @@ extension ChildToday {
         }
         let isGirl = child.gender == .female
         func said(_ passage: Passage) -> String {
-            let entered = isGirl ? visit.tr("She came in, %@", passage.place) : visit.tr("He came in, %@", passage.place)
-            let left = isGirl ? visit.tr("She went out, %@", passage.place) : visit.tr("He went out, %@", passage.place)
+            let entered = isGirl ? visit.tr("She came in (%@)", passage.place) : visit.tr("He came in (%@)", passage.place)
+            let left = isGirl ? visit.tr("She went out (%@)", passage.place) : visit.tr("He went out (%@)", passage.place)
             return passage.direction == .left ? left : entered
         }
         let last = passages.last

@@ -65,6 +65,6 @@ extension ComplaintsPage {
                 field: (one.id == refused ? form : fresh).field(ComplaintForm.answer.text, id: "answer-\(one.id.text)"))
         }
         hasRows = !rows.isEmpty
-        nothing = .empty(visit.tr("Nobody complains"), visit.tr("What families say of a purchase stands here, to be answered."))
+        nothing = .empty(visit.tr("Nobody complains"), visit.tr("What families say of a purchase appears here, to be answered."))
     }
 }

@@ -16,7 +16,7 @@ struct DietForm {
             "what", .tr("Products or diet"), maximumLength: ChangeDiets.maximumLength,
             hint: .tr("In words that a cook and a cashier understand: nuts, gluten.")
         ).explained(.tr("Say what it is, in up to 120 letters."))
-        let until = Input.day("until", .tr("Until when"), hint: .tr("Empty: for good."))
+        let until = Input.day("until", .tr("Until when"), hint: .tr("Leave it empty if there is no end date."))
             .checked(.tr("A day that is still to come, or nothing.")) { day, visit in day >= visit.today }.optional
     }
 

@@ -122,7 +122,7 @@ extension MealsPage {
         else { return nil }
         let zone = read.zones[child.schoolID] ?? visit.zone
         let (closes, isOpen) = (rules.closing(of: read.day, in: zone, visit), rules.isOpen(read.day, at: visit.now, in: zone))
-        return (isOpen ? visit.tr("Order or cancel until %@", closes) : visit.tr("Ordering is closed since %@", closes), isOpen)
+        return (isOpen ? visit.tr("Order or cancel until %@", closes) : visit.tr("Ordering closed at %@", closes), isOpen)
     }
 
     private static func tables(_ read: Reading, _ kids: [Kid], _ deadlines: [String?], _ visit: Visit) -> [Table] {

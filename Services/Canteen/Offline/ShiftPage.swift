@@ -53,7 +53,7 @@ extension ShiftPage {
         }
         hasRows = !rows.isEmpty
         total = visit.format.money(sums.map(\.amount).total)
-        nothing = .empty(visit.tr("Nothing was sold today"), visit.tr("What you sell stands here, till by till."))
+        nothing = .empty(visit.tr("Nothing was sold today"), visit.tr("What you sell appears here, till by till."))
     }
 }
 

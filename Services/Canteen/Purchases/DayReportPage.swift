@@ -129,7 +129,7 @@ extension DayReportPage {
         books = read.keepsBooks ? Routes.address("/ledger/settlement", query: ["month": String(day.iso.prefix(7))]) : nil
         isRight = hasRows && differences.isEmpty && missing.isEmpty && repeated.isEmpty && unheard == nil
         nothing = .empty(
-            visit.tr("Nothing was sold on this day"), visit.tr("What tills and classes sell stands here, beside what was charged."))
+            visit.tr("Nothing was sold on this day"), visit.tr("What tills and classes sell appears here, beside what was charged."))
     }
 
     /// Returns the address of the accountant's report of a day.

@@ -62,6 +62,6 @@ extension ShiftGoodsPage {
         pdf = Routes.address("/canteen/till/goods.pdf", query: ["day": day, "all": isAll ? 1 : nil])
         xlsx = Routes.address("/canteen/till/goods.xlsx", query: ["day": day, "all": isAll ? 1 : nil])
         dayReport = Routes.address("/canteen/till/day", query: ["day": day])
-        nothing = .empty(visit.tr("Nothing was sold on this day"), visit.tr("What is sold stands here, product by product."))
+        nothing = .empty(visit.tr("Nothing was sold on this day"), visit.tr("What is sold appears here, product by product."))
     }
 }

@@ -82,7 +82,7 @@ extension Portions {
         let closes = rules.closing(of: day, in: school.zone, visit)
         deadline =
             rules.isOpen(day, at: now, in: school.zone)
-            ? visit.tr("Classes order until %@", closes) : visit.tr("Ordering is closed since %@", closes)
+            ? visit.tr("Classes order until %@", closes) : visit.tr("Ordering closed at %@", closes)
         summary = places.meals.map { meal in "\(visit.tr(meal.title)): \(ordered.count { $0.meal == meal })" }.joined(separator: ", ")
         let byMeal = Dictionary(grouping: ordered, by: \.served.id)
         var served: [MenuOfDay.Served] = []

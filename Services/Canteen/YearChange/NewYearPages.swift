@@ -33,7 +33,7 @@ struct NewYearPage: Page {
         // In the summer today has no request to show.
         let firstDay = (0...Self.summer).map { visit.today + $0 }.first { days.isSchoolDay($0) } ?? visit.today
         title = visit.tr("Meals in the new school year")
-        since = review.map { visit.tr("Pupils are in their new classes since %@.", visit.format.date($0.changed.day)) }
+        since = review.map { visit.tr("Pupils have been in their new classes since %@.", visit.format.date($0.changed.day)) }
         classes = (review?.classes ?? []).map { one in
             Row(
                 name: one.record.name.text, notes: one.notes(visit),

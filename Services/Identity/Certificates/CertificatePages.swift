@@ -87,7 +87,7 @@ struct CertificatePage: Page {
         applicationLines = zip(Particulars.Item.allCases, particulars).filter { $0.0 != .address }.map(\.1)
         applicationFields = zip(Particulars.Item.allCases, fields).filter { $0.0 != .address }.map(\.1)
         isOpen = Particulars.Item.allCases.contains { errors[$0.rawValue] != nil }
-        password = .password("password", visit.tr("Your present password"), wrong: errors["password"])
+        password = .password("password", visit.tr("Your current password"), wrong: errors["password"])
         self.done = done
     }
 }

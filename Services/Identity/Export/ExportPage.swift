@@ -120,7 +120,7 @@ struct DeletionPage: Page {
             }
         action = child.map { Routes.address("/identity/children/{child}/deletion", $0.id) } ?? "/identity/profile/deletion"
         cancel = child.map { Routes.address("/identity/children/{child}/deletion/end", $0.id) } ?? "/identity/profile/deletion/end"
-        password = .password("password", visit.tr("Your present password"), wrong: wrong)
+        password = .password("password", visit.tr("Your current password"), wrong: wrong)
     }
 }
 

@@ -149,12 +149,12 @@ struct PersonalRecord: Sendable {
                 .init("t.action", "What"), .init("t.at", "When"),
                 .init("(select x.surname || ' ' || x.given_name from person x where x.id = t.by_person_id)", "By whom"),
                 .init("t.detail", "Details"),
-            ], order: "t.at", end: .kept("The log of changes stays without a name: nobody may make what he did undone by leaving.")),
+            ], order: "t.at", end: .kept("The log of changes stays without a name: its entries are never deleted.")),
         PersonalRecord(
             table: "deletion_request", about: ["person_id"], merely: ["requested_by", "cancelled_by"], title: "Requests for deletion",
             columns: [
                 .init("t.requested_at", "Asked for"), .init("t.due_at", "Due"), .init("t.cancelled_at", "Cancelled"), .init("t.done_at", "Done"),
-            ], order: "t.requested_at", end: .kept("That and when you were forgotten stays, without a name.")),
+            ], order: "t.requested_at", end: .kept("A record of what was deleted and when stays, without a name.")),
     ] + turned + moved + contracted + shared
 
     /// Transfers between classes and schools, orders and the alphabetical book.

@@ -247,7 +247,7 @@ extension Visit {
 
     fileprivate func topicBoxes(ticked: Set<String>, wrong: FieldMessage?) -> TickBoxes {
         TickBoxes(
-            name: "topic", legend: tr("What of them"),
+            name: "topic", legend: tr("What they may see"),
             boxes: Topic.allCases.map {
                 TickBox(
                     id: "topic-\($0.rawValue)", value: $0.rawValue, title: tr($0.english), isTicked: ticked.contains($0.rawValue),

@@ -40,7 +40,7 @@ struct TransferCard: Encodable, Sendable {
         to = visit.words(record.to)
         state = record.state.rawValue
         tag = decides && record.state == .asked ? .wait(visit.tr("waits for your decision")) : visit.tag(record.state)
-        asked = visit.tr("Asked by %@ on %@", record.askedBy.full, visit.format.moment(record.askedAt, now: visit.now))
+        asked = visit.tr("Requested by %@, %@", record.askedBy.full, visit.format.moment(record.askedAt, now: visit.now))
         decided = record.decidedAt.map { at in
             let name = record.decidedBy?.full ?? ""
             let moment = visit.format.moment(at, now: visit.now)

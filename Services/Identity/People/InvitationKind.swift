@@ -13,7 +13,7 @@ enum InvitationKind: String, Sendable, Codable, CaseIterable {
         case .pupil: "pupil"
         case .guardian: "parent"
         case .staff: "staff"
-        case .family: "second adult"
+        case .family: "invited adult"
         }
     }
 }

@@ -88,7 +88,7 @@ struct RegistrationPage: Page {
             heading = visit.tr("Registration of a parent")
             explanation = visit.tr("The code opens the diary: %@.", child)
         case .family:
-            heading = visit.tr("Registration of a second adult")
+            heading = visit.tr("Registration by a family's invitation")
             // A sheet may lie around: given names only.
             explanation = visit.tr("The code opens: %@.", visit.offered(invitation.offers))
         case .pupil:
@@ -117,8 +117,8 @@ struct RegistrationPage: Page {
             }
         }
         consents = [
-            box("own-consent", asked.own, "I agree that my personal data are processed", typed?.ownConsent),
-            box("child-consent", asked.child, "As the parent I agree that the data of my child are processed", typed?.childConsent),
+            box("own-consent", asked.own, "I consent to the processing of my personal data", typed?.ownConsent),
+            box("child-consent", asked.child, "As the parent, I consent to the processing of my child's data", typed?.childConsent),
         ].compactMap(\.self)
         hasConsents = !consents.isEmpty
     }

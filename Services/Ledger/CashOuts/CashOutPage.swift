@@ -107,7 +107,7 @@ extension CashOutPage {
         guard let account else { throw Problem.notFound }
         let path = Routes.address("/ledger/children/{child}/cash-outs", child)
         self.init(
-            title: visit.tr("Take money back"), purse: Purse(account, purchases: purchases, for: visit),
+            title: visit.tr("Withdraw money"), purse: Purse(account, purchases: purchases, for: visit),
             id: form.token,
             action: path, available: account.available,
             amount: form.field(
@@ -139,7 +139,7 @@ extension Visit {
     func words(_ request: CashOutRequest) -> String {
         let ended = format.moment(request.endedAt ?? now, now: now)
         return switch request.state {
-        case .asked: tr("asked on %@, to be answered by %@", format.moment(request.askedAt, now: now), date(request.dueOn))
+        case .asked: tr("requested %@; an answer is due by %@", format.moment(request.askedAt, now: now), date(request.dueOn))
         case .paid: tr("paid on %@, order no. %@", ended, request.paper ?? "")
         case .refused: tr("refused on %@", ended)
         case .withdrawn: tr("taken back on %@", ended)

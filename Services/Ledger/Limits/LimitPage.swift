@@ -52,7 +52,7 @@ extension LimitPage {
 struct LimitForm {
     private static let limit = Input.raw("limit", isTrimmed: true)
     fileprivate static let below = Input.sum(
-        "below", .tr("Tell us when less is left than"), upTo: SetLowBalance.most,
+        "below", .tr("Notify me when the balance falls below"), upTo: SetLowBalance.most,
         hint: .tr("Empty: no notice. It comes once each time a purchase takes the balance under this sum.")
     ).explained(
         Phrase {

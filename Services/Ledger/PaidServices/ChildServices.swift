@@ -126,7 +126,7 @@ extension Visit {
         if terms.from > today {
             return until.map { tr("from %@ to %@", date(terms.from), $0) } ?? tr("from %@ on", date(terms.from))
         }
-        return until.map { tr("until %@", $0) } ?? tr("without an end")
+        return until.map { tr("until %@", $0) } ?? tr("open-ended")
     }
 
     func state(of subscription: Subscription, _ service: PaidService, _ owed: ServiceDue?, _ reading: ServicesReading) -> String {

@@ -248,8 +248,8 @@ extension Visit {
         let text =
             switch request.state {
             case .asked: tr("%@ asked on %@, waits for a decision", sum(of: request), format.moment(request.askedAt, now: now))
-            case .confirmed: tr("%@ given back, confirmed on %@", sum(of: request), format.moment(request.decidedAt ?? now, now: now))
-            case .refused: tr("%@ not given back, decided on %@", money(request.amount), format.moment(request.decidedAt ?? now, now: now))
+            case .confirmed: tr("%@ refunded, confirmed %@", sum(of: request), format.moment(request.decidedAt ?? now, now: now))
+            case .refused: tr("%@ not refunded, decided %@", money(request.amount), format.moment(request.decidedAt ?? now, now: now))
             }
         return .init(
             id: request.id, state: request.state, amount: request.amount, text: text, reason: request.reason, answer: request.answer,

@@ -104,7 +104,7 @@ extension RefundsPage {
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
             return Waiting(
                 id: request.id, child: request.child, accountNumber: request.accountNumber.spacedNumber, pupilCode: request.pupilCode,
-                what: request.what, charged: visit.tr("charged %@ on %@", visit.money(request.chargeAmount), visit.format.moment(request.chargedAt, now: visit.now)),
+                what: request.what, charged: visit.tr("%@ charged, %@", visit.money(request.chargeAmount), visit.format.moment(request.chargedAt, now: visit.now)),
                 asked: visit.format.moment(request.askedAt, now: visit.now), reason: request.reason, amount: request.amount,
                 amountText: visit.sum(of: request),
                 askedBy: request.askedBy == visit.viewer.personID

@@ -205,7 +205,7 @@ extension StatementPage {
         add(visit.tr("Services"), Routes.address("/ledger/children/{child}/services", child))
         if read.hasSubsidies { add(visit.tr("Subsidies"), Routes.address("/ledger/children/{child}/subsidies", child)) }
         if read.mayMove { add(visit.tr("Transfer to another child"), Routes.address("/ledger/children/{child}/transfers", child)) }
-        if read.mayTakeOut { add(visit.tr("Take money back"), Routes.address("/ledger/children/{child}/cash-outs", child)) }
+        if read.mayTakeOut { add(visit.tr("Withdraw money"), Routes.address("/ledger/children/{child}/cash-outs", child)) }
         if read.seesCertificate {
             let own = Routes.address("/ledger/children/{child}/certificate", child)
             add(visit.tr("Certificate of supplementary education"), visit.wantsJSON ? own : visit.certificatePath(of: child) ?? own)

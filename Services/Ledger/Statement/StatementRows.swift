@@ -221,7 +221,7 @@ struct StatementRows {
                 let month = Month(of: account.zone.day(of: line.at)).iso
                 return [
                     .init(
-                        title: visit.tr("the other account"),
+                        title: visit.tr("See the other child's statement"),
                         path: Routes.address(
                             "/ledger/children/{child}/statement", account.personID, query: ["month": month],
                             fragment: "line-\(line.id.text)"))

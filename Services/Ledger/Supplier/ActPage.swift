@@ -87,6 +87,6 @@ extension ActPage {
         settlement = isAccountant ? Routes.address("/ledger/settlement", query: ["school": school, "month": month.iso]) : nil
         details =
             isAccountant && contract.parties[.supplier] == nil ? Routes.address("/ledger/schools/{school}/supplier/details", school) : nil
-        nothing = .empty(visit.tr("No meals in this month"), visit.tr("What the canteen serves stands here, ration by ration."))
+        nothing = .empty(visit.tr("No meals in this month"), visit.tr("What the canteen serves appears here, ration by ration."))
     }
 }

@@ -113,7 +113,7 @@ extension SupplierPage {
         alarm = form.errors["form"]
         details = Routes.address("/ledger/schools/{school}/supplier/details", school)
         statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)
-        nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act stands here, with what is left to pay."))
+        nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
     }
 
     private static func sources(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Source] {

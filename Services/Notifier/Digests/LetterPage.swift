@@ -93,10 +93,10 @@ extension LetterPage {
         }
         self.init(
             title: content?.mailSubject ?? visit.tr("The next letter"),
-            occasion: visit.tr("So it would stand if it were sent now"),
+            occasion: visit.tr("This is how it would look if it were sent now"),
             content,
             visit.language,
-            empty: content == nil ? .empty(visit.tr("Nothing to tell yet"), visit.tr("Without news no letter comes.")) : nil)
+            empty: content == nil ? .empty(visit.tr("Nothing to tell yet"), visit.tr("No letter is sent when there is no news.")) : nil)
     }
 
     /// Creates the page of a sent digest, without the parts that the user may no longer see.

@@ -108,7 +108,7 @@ struct WeekWords {
     private var averageTitle: String? {
         let periods = Set(week.subjects.filter { $0.average != nil }.compactMap(\.period))
         guard let period = periods.first else { return nil }
-        return periods.count > 1 || period.isEmpty ? words.tr("average") : words.tr("average, %@", words.period(period))
+        return periods.count > 1 || period.isEmpty ? words.tr("average") : words.tr("average, %@", words.format.term(period))
     }
 
     /// - Parameter works: those that marks name; a lesson's topic that says the same is left out.

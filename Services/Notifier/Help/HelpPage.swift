@@ -20,7 +20,7 @@ struct HelpPage: Page {
             switch self {
             case .instructions: visit.tr("Instructions")
             case .videos: visit.tr("Video lessons")
-            case .questions: visit.tr("Frequent questions")
+            case .questions: visit.tr("Common questions")
             }
         }
     }

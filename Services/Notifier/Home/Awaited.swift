@@ -48,7 +48,7 @@ struct Awaited: Encodable, Sendable {
         lines[0].isMain = !asked.isEmpty
         heading =
             asked.count == lines.count
-            ? visit.tr("Waiting for your answer") : asked.isEmpty ? visit.tr("Not read yet") : visit.tr("Things that wait for you")
+            ? visit.tr("Waiting for your answer") : asked.isEmpty ? visit.tr("Not read yet") : visit.tr("For your attention")
         count = lines.count
         shown = lines.count <= rows ? lines : Array(lines.prefix(rows - 1))
         folded = Array(lines.dropFirst(shown.count))

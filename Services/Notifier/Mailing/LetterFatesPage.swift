@@ -122,7 +122,7 @@ extension LetterFatesPage {
             empty: !rows.isEmpty || !read.silent.isEmpty
                 ? nil
                 : words.isEmpty
-                    ? .empty(visit.tr("Every letter has arrived"), visit.tr("Those of the last two weeks that did not would stand here."))
+                    ? .empty(visit.tr("Every letter has arrived"), visit.tr("Those of the last two weeks that did not would appear here."))
                     : .empty(visit.tr("Nothing was found"), visit.tr("No letter went to such a name or address in two weeks.")),
             done: visit.isAsked(.done) ? visit.tr("Letters go there again.") : nil)
     }

@@ -121,7 +121,7 @@ extension MailboxPage {
             empty: !rows.isEmpty
                 ? nil
                 : words.isEmpty
-                    ? .empty(visit.tr("No messages yet"), visit.tr("What you write and what is written to you stands here."))
+                    ? .empty(visit.tr("No messages yet"), visit.tr("What you write and what is written to you appears here."))
                     : .empty(visit.tr("Nothing was found"), visit.tr("Try another word, or only its beginning.")),
             log: read.isHead ? "/notifier/messages/log" : nil, fates: read.managesPeople ? "/notifier/fates" : nil,
             applications: read.managesPeople ? "/notifier/applications" : nil)

@@ -37,7 +37,7 @@ struct NewsPage: Page {
 
 extension NewsPage {
     struct Query: Inputs {
-        let publisher = Input.identifier("from", .tr("Who tells it"))
+        let publisher = Input.identifier("from", .tr("Whose news"))
         /// The last story of the page before.
         let before = Input.identifier("before")
     }
@@ -72,7 +72,7 @@ extension NewsPage {
             mayPublish: !right.schools.isEmpty,
             publicPages: right.schools.map { SchoolLink(name: $0.name, address: EditSchoolPage.path(of: $0.id)) },
             empty: stories.isEmpty
-                ? .empty(visit.tr("No news yet"), visit.tr("What schools and authorities tell everybody stands here.")) : nil)
+                ? .empty(visit.tr("No news yet"), visit.tr("What schools and authorities tell everybody appears here.")) : nil)
     }
 
     /// The first line, or as much of it as one reads in passing.

@@ -16,15 +16,6 @@ extension Words {
         name.flatMap { $0.isEmpty ? nil : " (\(subjectInSentence($0)))" } ?? ""
     }
 
-    /// «2-я четверть» for «2 четверть», as it is read aloud.
-    func period(_ name: String) -> String {
-        let term: String = format.term(name)
-        let parts: [Substring] = term.split(separator: " ")
-        let endings: [Substring: String] = ["четверть": "я", "полугодие": "е", "триместр": "й", "модуль": "й"]
-        guard parts.count == 2, Int(parts[0]) != nil, let ending = endings[parts[1]] else { return term }
-        return "\(parts[0])-\(ending) \(parts[1])"
-    }
-
     /// «Вошла в школу в 8:09».
     func passage(_ notice: Notice, isWoman: Bool) -> String {
         let entered: String = isWoman ? tr("She came in") : tr("He came in")

@@ -46,9 +46,9 @@ extension Words {
         guard let title else { return tr("for the period") }
         if title.lowercased() == "год" { return tr("for the year") }
         guard isPartOfYear(title) else { return "(\(subjectInSentence(title)))" }
-        guard language == .russian else { return "for \(period(title))" }
+        guard language == .russian else { return "for \(format.term(title))" }
         let endings: [(String, String)] = [("-я ", "-ю "), ("ая ", "ую "), ("ья ", "ью ")]
-        let declined: String = endings.reduce(subjectInSentence(period(title))) { $0.replacing($1.0, with: $1.1) }
+        let declined: String = endings.reduce(subjectInSentence(format.term(title))) { $0.replacing($1.0, with: $1.1) }
         return "за \(declined)"
     }
 }

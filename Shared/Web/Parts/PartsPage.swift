@@ -87,7 +87,7 @@ extension PartsPage {
             .choice("language", visit.tr("Language"), [.init("ru", "Русский", isChosen: true), .init("en", "English")]),
         ]
         wrongFields = [
-            .money("limit", visit.tr("No more in a day than"), value: "−5", wrong: visit.tr("Write a sum in roubles from 0.")),
+            .money("limit", visit.tr("Daily limit, at most"), value: "−5", wrong: visit.tr("Write a sum in roubles from 0.")),
             .area("note", visit.tr("Note to the class teacher"), value: "", hint: visit.tr("Reason and lessons"), wrong: visit.tr("Write at least a word.")),
         ]
         file = .file(

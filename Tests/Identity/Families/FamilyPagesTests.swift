@@ -74,13 +74,13 @@ import Web
                 #expect(wrong.body.contains(text), "\(text)")
             }
             let sheet = try await olga.post("/identity/family/invitations", ["child": anna, "topic": "diary", "label": "Бабушка"])
-            #expect(sheet.status == .ok && sheet.body.contains("второй взрослый") && sheet.body.contains("Бабушка"))
+            #expect(sheet.status == .ok && sheet.body.contains("приглашённый взрослый") && sheet.body.contains("Бабушка"))
             let code = try #require(sheet.body.firstMatch(of: /sheet-number">([0-9A-Z]{4}-[0-9A-Z]{4})</)).output.1
             #expect(try await olga.get("/identity/family").body.contains("Выданные приглашения"))
 
             let nina = Browser(client)
             let form = try await nina.get("/identity/registration?code=\(code)")
-            #expect(form.body.contains("Регистрация второго взрослого") && !form.body.contains("Ветрова"))
+            #expect(form.body.contains("Регистрация по приглашению семьи") && !form.body.contains("Ветрова"))
             #expect(sheet.body.contains(/readonly>[^<]*Анна[^<]*registration\?code=[0-9A-Z]{8}/))
             #expect(form.body.contains("name=\"contact\""))
             for name in ["phone", "email", "children"] { #expect(!form.body.contains("name=\"\(name)\""), "\(name)") }

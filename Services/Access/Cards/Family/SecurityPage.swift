@@ -94,6 +94,6 @@ extension SecurityPage.Row {
             isBlocked ? Routes.address("/access/cards/{card}/found", card.id) : Routes.address("/access/cards/{card}/lost", card.id)
         note = needsParent ? SecurityPage.Done.parent.words(visit) : nil
         address = mayBlock && !card.isBlockedBySchool && !needsParent ? action : nil
-        button = isBlocked ? visit.tr("Unblock") : visit.tr("Lost: block it")
+        button = isBlocked ? visit.tr("Unblock") : visit.tr("Block this card")
     }
 }

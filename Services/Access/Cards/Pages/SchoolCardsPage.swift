@@ -79,7 +79,7 @@ extension SchoolCardsPage {
         case .without:
             found = without
             heading = visit.tr("Without a card")
-            nothing = .empty(visit.tr("Everybody has a card"), visit.tr("Newcomers without a card will stand here."))
+            nothing = .empty(visit.tr("Everybody has a card"), visit.tr("Newcomers without a card will appear here."))
         }
         if found.count == 1, let one = found.first, one.isPupil { visit.looks(at: one.id) }
         search = asked.field()

@@ -29,7 +29,7 @@ struct LoanRow: Encodable, Sendable, Equatable {
         author = loan.author
         number = loan.number
         isOverdue = loan.isOverdue(on: visit.today)
-        state = isOverdue ? .alarm(visit.tr("should be back since %@", day)) : .plain(visit.tr("until %@", day))
+        state = isOverdue ? .alarm(visit.tr("was due back on %@", day)) : .plain(visit.tr("until %@", day))
         returnAddress = side == .librarian ? Routes.address("/access/library-loans/{loan}/return", loan.id) : nil
         extendAddress = side == .librarian ? Routes.address("/access/library-loans/{loan}/extension", loan.id) : nil
         let isAtHome = side == .family || side == .reader

@@ -90,12 +90,12 @@ struct SecondFactorPage: Page {
         self.done = done
         code = isOn ? nil : waiting
         codesLeft = isOn ? visit.trn(factor.codesLeft, "%d recovery code is left.", "%d recovery codes are left.") : nil
-        begin = .password("password", visit.tr("Your present password"), wrong: wrong["begin-password"].map(visit.sentence), id: "begin-password")
+        begin = .password("password", visit.tr("Your current password"), wrong: wrong["begin-password"].map(visit.sentence), id: "begin-password")
         check = .text(
             "code", visit.tr("Code from the application"), hint: visit.tr("Six digits; they change every half a minute."),
             wrong: wrong["code"].map(visit.sentence), autocomplete: "one-time-code", inputMode: "numeric", most: 12, isRequired: true)
-        renew = .password("password", visit.tr("Your present password"), wrong: wrong["codes-password"].map(visit.sentence), id: "codes-password")
-        end = .password("password", visit.tr("Your present password"), wrong: wrong["end-password"].map(visit.sentence), id: "end-password")
+        renew = .password("password", visit.tr("Your current password"), wrong: wrong["codes-password"].map(visit.sentence), id: "codes-password")
+        end = .password("password", visit.tr("Your current password"), wrong: wrong["end-password"].map(visit.sentence), id: "end-password")
     }
 }
 

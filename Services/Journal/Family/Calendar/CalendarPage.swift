@@ -40,7 +40,7 @@ extension CalendarPage {
             (try Directory.child(child, in: tx), try CalendarLink.of(child, for: person, in: tx))
         }
         guard let record else { throw Problem.notFound }
-        title = visit.tr("Lessons in your calendar")
+        title = visit.tr("Add lessons to your calendar")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
         address = Routes.address("/journal/children/{child}/calendar", child)

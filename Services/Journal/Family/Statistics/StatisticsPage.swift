@@ -64,7 +64,7 @@ extension StatisticsPage {
                 seesLessons: powers.may(.seeAttendance, child),
                 updated: try tx.first("select max(given_at) from mark where person_id = \(child)", as: Date?.self) ?? nil)
         }
-        title = visit.tr("How the term goes")
+        title = visit.tr("How the term is going")
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
         updated =
@@ -80,19 +80,19 @@ extension StatisticsPage {
         let among = read.weeks.pupils.count
         return [
             Figure(
-                title: visit.tr("Place in the school"), value: own.map { visit.tr("%@ of %@", $0.place, among) } ?? nothing,
+                title: visit.tr("Rank in the school"), value: own.map { visit.tr("%@ of %@", $0.place, among) } ?? nothing,
                 change: own.flatMap { own in own.earlierPlace.flatMap { change($0 - own.place) } },
                 formula: visit.tr("By the average of all marks of this term with their weights, among the pupils of the same year."),
                 reckoning: own?.all.hundredths.map { visit.tr("The average now: %@.", Average.text(hundredths: $0, visit.language)) },
                 address: nil),
             Figure(
-                title: visit.tr("Place in the region"), value: read.region.map { visit.tr("%@ of %@", $0.place, $0.among) } ?? nothing,
+                title: visit.tr("Rank in the region"), value: read.region.map { visit.tr("%@ of %@", $0.place, $0.among) } ?? nothing,
                 change: read.region?.risen.flatMap(change),
                 formula: visit.tr("By the same average, among the pupils of the same year in all schools of the region that use Zvonok."),
                 reckoning: read.region.map { visit.tr("Counted: %@.", visit.format.moment($0.countedAt, now: visit.now)) }, address: nil),
             Figure(
-                title: visit.tr("Quality of knowledge"), value: own?.quality.map { "\($0)\u{a0}%" } ?? nothing, change: nil,
-                formula: visit.tr("Of how many subjects the average of this term makes a 4 or a 5."),
+                title: visit.tr("Subjects with a 4 or 5"), value: own?.quality.map { "\($0)\u{a0}%" } ?? nothing, change: nil,
+                formula: visit.tr("The share of subjects in which this term's average rounds to a 4 or a 5."),
                 reckoning: own.map { visit.tr("Now: %@ of %@.", $0.good, $0.subjects) }, address: nil),
         ]
     }
@@ -105,7 +105,7 @@ extension StatisticsPage {
             title: grade == 9 ? visit.tr("Readiness for the exam of grade 9") : visit.tr("Readiness for the final exam"),
             value: found.map { "\($0.percent)\u{a0}%" } ?? visit.tr("no data"), change: nil,
             formula: found == nil
-                ? visit.tr("It stands here when the school has written a trial exam.")
+                ? visit.tr("It will appear after the school's first mock exam.")
                 : visit.tr("In how many subjects the last trial exam of this school year was passed, with a 3 or better."),
             reckoning: found.map { $0.marks.map { "\($0.subject): \($0.mark)" }.joined(separator: ", ") + "." },
             address: nil, isShown: grade >= 9)

@@ -39,8 +39,8 @@ struct AchievementInputs: Inputs {
 
     let title = Input.line("title", maximumLength: Achievement.maximumTitleLength).ifEmpty(.tr("Write what it is."))
     let subject = Input.line("subject", .tr("Subject or field"), maximumLength: Achievement.maximumLineLength).optional
-    let participation = Input.storedName("form", .tr("How he took part")).optional
+    let participation = Input.storedName("form", .tr("Form of participation")).optional
     let day = Input.day("day").within(days: -maximumDaysAgo...0).explained(.tr("A day that has been, today at the latest."))
-    let teacher = Input.identifier("teacher", .tr("Which teacher prepared him"), hint: .tr("It stands in his own portfolio, too.")).optional
+    let teacher = Input.identifier("teacher", .tr("Teacher who coached"), hint: .tr("It will also appear in the teacher's portfolio.")).optional
     let files = Input.file("files", hint: .tr("Any file will do, a photo as well.")).many
 }

@@ -76,7 +76,7 @@ extension MarkHistoryPage {
         }
         periods = PeriodSwitch.pager(read.periods, read.period, visit, address: address)
         marks = read.marks.map { story in
-            let work = story.work ?? visit.tr("Work in the lesson")
+            let work = story.work ?? visit.tr("Classwork")
             let attempt = story.attempt > 1 ? visit.tr("another attempt") : nil
             return Story(
                 title: read.subject == nil ? "\(story.subject): \(work)" : work,

@@ -134,7 +134,7 @@ extension ReportCardPage {
             .joined(separator: " · ")
         return Work(
             date: mark.day.short, day: mark.day,
-            title: mark.work ?? (mark.owed?.homework == nil ? visit.tr("Work in the lesson") : visit.tr("Homework")),
+            title: mark.work ?? (mark.owed?.homework == nil ? visit.tr("Classwork") : visit.tr("Homework")),
             note: note.isEmpty ? nil : note,
             mark: MarkCell(mark.value, address: mark.history, previous: mark.previous),
             correction: mark.previous.map {
@@ -148,7 +148,7 @@ extension ReportCardPage {
         let last = story.steps.count - 1
         let end = story.steps[last]
         return Work(
-            date: story.day.short, day: story.day, title: story.work ?? visit.tr("Work in the lesson"), note: nil,
+            date: story.day.short, day: story.day, title: story.work ?? visit.tr("Classwork"), note: nil,
             mark: MarkCell("—", address: MarkStory.address(of: child, lesson: story.lessonID), previous: end.value),
             correction: story.steps.words(last, visit) + ", \(visit.format.date(visit.zone.day(of: end.at))), \(end.by)"
                 + (end.reason.map { ": \($0)" } ?? ""))

@@ -111,7 +111,7 @@ extension ApplyPage {
         number = read.copy.number
         let typed: String? = read.copy.number ?? read.copy.requestedNumber
         fields = [
-            form.field(ApplyForms.number, typed, hint: visit.tr("If the child has one. The keeper of the register checks it.")),
+            form.field(ApplyForms.number, typed, hint: visit.tr("If the child has one. The number will be checked.")),
             form.field(GivenChild.inputs.name, read.certificate?.fullName ?? read.child.name?.full),
             form.field(GivenChild.inputs.born, read.born),
         ]

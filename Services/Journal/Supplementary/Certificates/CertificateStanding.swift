@@ -23,7 +23,7 @@ struct CertificateStanding: Encodable, Sendable, Equatable {
         mayRequest = !hasExpired && !copy.isActive(on: today)
         declined = (isRequested ? nil : account?.declined).map {
             visit.tr(
-                "The keeper of the register declined the request on %@: %@", visit.format.date($0.day, thisYear: today.year), $0.reason)
+                "The request was declined on %@: %@", visit.format.date($0.day, thisYear: today.year), $0.reason)
         }
         var words: [String] = []
         if hasExpired {
@@ -33,23 +33,23 @@ struct CertificateStanding: Encodable, Sendable, Equatable {
             tag = .plain(visit.tr("activated"))
             if let lastDay, account?.lastDay?.year == today.year { words.append(visit.tr("Its last day is %@.", lastDay)) }
             if let number = copy.requestedNumber, !number.isEmpty {
-                words.append(visit.tr("The keeper of the register is checking the number %@.", number))
+                words.append(visit.tr("The number %@ is being checked.", number))
             }
             if account?.claims.isEmpty == false || account?.isNumberShared == true {
-                words.append(visit.tr("The records disagree about its number, and the keeper will settle that. It works meanwhile."))
+                words.append(visit.tr("The records disagree about its number. That will be settled without you; it works meanwhile."))
             }
         } else {
             if let number = copy.requestedNumber {
-                tag = .wait(visit.tr("waits for the keeper"))
+                tag = .wait(visit.tr("being checked"))
                 words.append(
                     number.isEmpty
                         ? visit.tr("The keeper of the register has your request for a certificate.")
-                        : visit.tr("The keeper of the register has your request for the number %@.", number))
+                        : visit.tr("Your request for the number %@ is being checked.", number))
             } else if copy.number != nil {
                 tag = .wait(visit.tr("issued, not activated"))
             } else {
                 tag = .wait(visit.tr("not issued"))
-                words.append(visit.tr("The keeper of the register issues the certificate."))
+                words.append(visit.tr("The child has no certificate yet."))
             }
             words.append(
                 visit.tr("It is activated after a check of the child's documents. Until then you can apply, but nobody can enrol."))

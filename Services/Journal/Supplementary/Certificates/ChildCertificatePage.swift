@@ -195,7 +195,7 @@ extension ChildCertificatePage {
 
     private static func done(_ outcome: Outcome?, _ visit: Visit) -> String? {
         switch outcome {
-        case .requested: visit.tr("The request is sent to the keeper of the register.")
+        case .requested: visit.tr("The request has been sent.")
         case .active: visit.tr("The certificate with this number is active already.")
         case .activated: visit.tr("The certificate is activated, the settings are saved.")
         case .protected: visit.tr("The protection is saved.")
@@ -209,7 +209,7 @@ extension ChildCertificatePage {
         guard standing.mayRequest || isWrong else { return nil }
         let change: String = typed == nil ? form.visit.tr("Give a number") : form.visit.tr("Correct the number")
         return Setting(
-            value: standing.isRequested ? change : form.visit.tr("A request to the keeper of the register"),
+            value: standing.isRequested ? change : form.visit.tr("Request a certificate"),
             action: Routes.address("/journal/children/{child}/certificate/request", child),
             inputs: [form.field(SettleCertificate.number, typed)], isOpen: isWrong || !standing.isRequested)
     }

@@ -54,7 +54,7 @@ struct ChosenChild: Sendable {
 
     /// Says from where distances are counted, or why they are not; nil without a convenient address.
     func nearness(_ visit: Visit) -> String? {
-        address.map { $0.warning(visit) ?? visit.tr("The nearest stand first, counted from: %@.", $0.text(visit)) }
+        address.map { $0.warning(visit) ?? visit.tr("The nearest come first, counted from: %@.", $0.text(visit)) }
     }
 
     /// Returns the distance as text (`1,4 км от удобного вам адреса`); nil when either place is unknown.

@@ -7,7 +7,7 @@ import Web
 struct ConvenientAddressInputs: Inputs {
     let typed = Input.line(
         "address", .tr("Convenient address"), maximumLength: ConvenientAddress.maximumLength,
-        hint: .tr("Street and house. Yours alone, for all your children. The nearest programmes stand first.")
+        hint: .tr("Street and house. Yours alone, for all your children. The nearest programmes come first.")
     ).or("")
     /// The organisation near the address.
     let near = Input.identifier(

@@ -58,7 +58,7 @@ extension EventsPage {
                     Self.school, chosen, among: read.schools.map { (value: $0.id, title: $0.name) }, blank: visit.tr("All organisations")),
             coming: read.coming.map(row), past: read.past.map(row), hasPast: !read.past.isEmpty, mayPublish: read.mayPublish,
             empty: read.coming.isEmpty
-                ? .empty(visit.tr("Nothing is planned"), visit.tr("What schools invite to stands here, with day and place.")) : nil)
+                ? .empty(visit.tr("Nothing is planned"), visit.tr("What schools invite to appears here, with day and place.")) : nil)
     }
 
     private struct Reading: Sendable {
