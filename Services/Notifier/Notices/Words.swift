@@ -34,7 +34,7 @@ struct Words: Sendable {
         case .entered(let place): return (isWoman ? tr("She came in") : tr("He came in")) + inBrackets(place)
         case .left(let place): return (isWoman ? tr("She went out") : tr("He went out")) + inBrackets(place)
         case .mark(let mark):
-            return joined(mark.subject, mark.lessonNumber == nil ? mark.work.map(period) : mark.work)
+            return joined(mark.subject, mark.lessonNumber == nil ? mark.work.map(format.term) : mark.work)
                 + (mark.previousValue.map { "; " + tr("corrected from %@ to %@", $0, mark.value) } ?? "")
         case .attendance(let attendance) where attendance.state == .late:
             return "\(attendance.subject): " + (attendance.minutesLate.map { tr("late by %@ min", $0) } ?? tr("late"))
