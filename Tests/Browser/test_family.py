@@ -29,8 +29,10 @@ def test_both_children_are_on_a_phones_first_screen(visitor, family):
     assert 1 <= page.locator(".awaited li:visible, .awaited summary").count() <= 4
     expect(page.locator("main .btn--main:visible")).to_have_count(1)
     expect(page.locator("main [aria-busy]")).to_have_count(0)
-    second = page.locator("main article header").nth(1).bounding_box()
-    assert second["y"] + second["height"] < page.locator(".tabs-foot").bounding_box()["y"]
+    # Before an unusual day, and in the evening, what comes stands there instead.
+    leading = page.locator(".home-unusual, .home-next .home-hours")
+    shown = (leading.first if leading.count() else page.locator("main article header").nth(1)).bounding_box()
+    assert shown["y"] + shown["height"] < page.locator(".tabs-foot").bounding_box()["y"]
 
 
 def test_a_passage_appears_without_reloading(visitor, family, gate):
