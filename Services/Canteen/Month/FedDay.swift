@@ -66,7 +66,7 @@ struct FedDay: Sendable, Equatable {
                 coalesce(array_agg(meal) filter (where cost > 0 and meal is not null), '{}') as meals,
                 bool_or(case when cost <= budget then false else cost > \(coveredPrice(in: booked)) end) as has_paid_meal
             from (
-                select m.person_id, m.day, m.meal, sum(m.cost) as cost, sum(m.subsidy) as subsidy,
+                select m.sale_id, m.person_id, m.day, m.meal, sum(m.cost) as cost, sum(m.subsidy) as subsidy,
                     sum(m.budget) as budget
                 from \(booked.movements(of: people)) m group by m.sale_id, m.person_id, m.day, m.meal
             ) sold group by person_id, day having sum(cost) <> 0 or sum(subsidy) <> 0

@@ -171,9 +171,9 @@ extension CanteenOfTests {
             try await canteen.order(canteen.today, at: canteen.morning)
             try await canteen.hear(canteen.note(at: canteen.now))
             let mother = try await counter.mother()
-            #expect(try await mother.get("/canteen/meals").body.contains("придётся оплатить"))
+            #expect(try await mother.get("/canteen/meals?day=\(canteen.today)").body.contains("придётся оплатить"))
             try await canteen.category("Начальная школа", .grade, 1...4, [.lunch], roubles: 70)
-            #expect(try await !mother.get("/canteen/meals").body.contains("придётся оплатить"))
+            #expect(try await !mother.get("/canteen/meals?day=\(canteen.today)").body.contains("придётся оплатить"))
         }
     }
 
