@@ -122,7 +122,7 @@ extension SchoolOfTests {
             #expect(desk.contains(#"Платежи к зачислению</span> <span class="tag tag--wait">2<"#))
             #expect(desk.contains(#"Невыясненные платежи</span> <span class="tag tag--wait">3<"#))
             let list: String = try await accountant.get("/ledger/desk/registers").body
-            for text in ["Агеева Мария", "&lt;b&gt;Агеева", "Аренда зала", "Зачислить все", "350,00"] {
+            for text in ["Агеева Мария", "&lt;b&gt;Агеева", "Аренда зала", "Зачислить все", "всего 350"] {
                 #expect(list.contains(text), "\(text)")
             }
             for count in [2, 0] {

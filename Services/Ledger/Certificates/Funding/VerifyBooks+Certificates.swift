@@ -58,9 +58,10 @@ extension VerifyBooks {
                 select format('contract %s, month %s', m.contract_id, m.month)
                 from funding_month m
                 left join (
-                    select s.contract_id, d.period, d.amount, d.amount - coalesce(c.refunded, 0) as kept
+                    select s.contract_id, d.period, d.amount,
+                        case when d.write_off_id is null then d.amount - coalesce(c.refunded, 0) else 0 end as kept
                     from paid_service s join service_due d on d.service_id = s.id left join charge c on c.id = d.charge_id
-                    where s.contract_id is not null and d.state <> 'lapsed'
+                    where s.contract_id is not null and (d.state <> 'lapsed' or d.write_off_id is not null)
                 ) d on d.contract_id = m.contract_id and d.period = to_char(m.month, 'YYYY-MM')
                 where case when m.is_paid then m.parents * m.delivered / 100 else 0 end
                     not between coalesce(d.kept, 0) and coalesce(d.amount, 0)
