@@ -231,7 +231,8 @@ extension MonthChecks.Kind {
         case .overclaimed:
             visit.tr("A document or a rate was changed after these meals. If the change is right, the accountant recounts them.")
         case .unclaimed:
-            visit.tr("A document was entered or a rate raised after these meals. The accountant's recount gives the families their money back.")
+            visit.tr(
+                "A document was entered or a rate raised after these meals. The accountant's recount gives the families their money back.")
         case .unsettled:
             visit.tr("The books have not answered, or hold something else. What is settled after the closing stands in the next month.")
         case .unconfirmed:

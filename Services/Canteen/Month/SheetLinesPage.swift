@@ -79,7 +79,9 @@ struct SheetLinesPage: Page {
         about = "\(visit.tr("Meal sheet, %@", naming.schoolClass(schoolClass))) · \(booked.month.period(visit))"
         let ordered = child == nil ? movements.sorted { naming.order(of: $0.person) < naming.order(of: $1.person) } : movements
         lines = ordered.map { one in
-            let way = ["refund": visit.tr("refunded since"), "reversal": visit.tr("the sale was undone"), "correction": visit.tr("recounted")][one.kind]
+            let way = [
+                "refund": visit.tr("refunded since"), "reversal": visit.tr("the sale was undone"), "correction": visit.tr("recounted"),
+            ][one.kind]
             let what = [child == nil && day == nil ? date(one.day) : nil, one.meal.map { visit.tr($0.title) }, way].compactMap(\.self)
             return line(child == nil ? naming.pupil(one.person) : date(one.day), what.joined(separator: ", "), one.sums)
         }
