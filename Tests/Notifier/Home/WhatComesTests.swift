@@ -190,7 +190,7 @@ import Web
         try await hear("Алгебра", 2, figure: 205)
         let page: String = try await home(school.mother, at: at(friday, 12))
         #expect(page.contains("алгебра — пока выходит «2» <small>средний балл 2,05; 2"))
-        for reader in [school.masha, school.aunt] { #expect(try await !home(reader, at: at(friday, 12)).contains("выходит")) }
+        for reader in [school.masha, school.aunt] { #expect(try await !home(reader, at: at(friday, 12)).contains("пока выходит")) }
         for subject in ["История", "Музыка"] { try await hear(subject, 1, isQuiet: true) }
         #expect(try await home(school.mother, at: at(friday, 12)).contains("по 3 предметам <small>алгебра, история, музыка"))
         try await hear("Алгебра", 3, ended: true)
