@@ -96,7 +96,7 @@ extension KidBrief {
         }
         purse = day.account.map {
             Purse(
-                outlook: Self.outlook($0, words) ?? Self.purchases(day, words),
+                outlook: Self.outlook($0, words),
                 address: Routes.address("/ledger/children/{child}/statement", id))
         }
         showsGlance = !marks.isEmpty || purse != nil
@@ -122,12 +122,6 @@ extension KidBrief {
         if account.free < .zero { return words.tr("overdrawn") }
         if let forecast = account.forecast { return words.lasts(forecast) }
         return account.held > .zero ? words.tr("%@ is held", words.format.money(account.held)) : nil
-    }
-
-    /// What the day's purchases cost; it stands under a balance of which nothing can be foretold.
-    private static func purchases(_ day: ChildDay, _ words: Words) -> String? {
-        let sum = day.notices.filter { $0.kind == .purchase }.compactMap(\.listedAmount).reduce(Money.zero, +)
-        return day.showsAmounts && sum > .zero ? words.tr("purchases: %@", words.format.money(sum)) : nil
     }
 
     /// The newest remark of the last days.

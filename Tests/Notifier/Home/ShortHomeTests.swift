@@ -96,16 +96,16 @@ import Web
         #expect(marks.sorted() == ["4 алгебра", "5 ИЗО, 2 четверть"])
     }
 
-    @Test("under the balance stand the days of meals that it lasts, or else what the day's purchases cost") func purse() async throws {
+    @Test("under the balance stand the school days that it lasts, by meals and buffet") func purse() async throws {
         try await school.open()
         func buy(_ roubles: Int64, _ kind: PurchaseKind, daysAgo: Int) async throws {
             let bill = Notice.Bill(tillName: "Буфет", items: [], amount: Money(kopecks: roubles * 100))
             try await tell(.purchase(bill, kind: kind, meal: nil), daysAgo: daysAgo, of: school.masha, topic: .meals, to: .family)
         }
         for (roubles, daysAgo) in [(45, 0), (32, 0), (90, 1)] as [(Int64, Int)] { try await buy(roubles, .personal, daysAgo: daysAgo) }
-        #expect(try await page(school.mother).contains("<small>покупки на 77\u{a0}₽</small>"))
+        #expect(try await page(school.mother).contains(/<small>хватит на 4\sучебных дня</))
         try await buy(128, .collective, daysAgo: 1)
-        #expect(try await page(school.mother).contains(/<small>хватит на 3\sучебных дня</))
+        #expect(try await page(school.mother).contains(/<small>хватит на 1\sучебный день</))
     }
 
     @Test("homework is for the next school day, which after holidays has its date; names are declined") func homework() async throws {
