@@ -219,11 +219,13 @@ import Testing
     }
 }
 
-/// The schema before the register. Accounts know when their pupils left (530), for today's program opens them.
+/// The schema before the register. Accounts know when their pupils left (530), and a school has one for
+/// write-offs (771), for today's program opens them.
 private let beforeRegister = LedgerService.migrations.map { series in
     series.name == "ledger"
         ? Migrations(
-            series.name, files: series.files.filter { $0.number < 380 || $0.number == 530 }.map { ($0.name, $0.text) },
+            series.name,
+            files: series.files.filter { $0.number < 380 || [530, 771].contains($0.number) }.map { ($0.name, $0.text) },
             functions: series.functions.filter { $0.name == "follow_school" }.map { ($0.name, $0.text) })
         : series
 }

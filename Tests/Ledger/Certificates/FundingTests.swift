@@ -285,6 +285,10 @@ import Testing
             "update funding_month set paid = paid - 1 where is_paid", "update funding set next_on = null",
             "update funding set certificate_part = certificate_part - 1", "update funding_budget set reserved = reserved + 1",
             "update service_due set state = 'lapsed', ended_at = now()",
+            """
+            insert into closed_register
+            select register_id, organisation_id, month, paid, '', '', contract_id, now() from funding_month where is_paid
+            """,
         ]
         #expect(damages.count == VerifyBooks.claimsOfCertificates.count)
         for (damage, claim) in zip(damages, VerifyBooks.claimsOfCertificates) {
