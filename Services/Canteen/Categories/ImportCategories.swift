@@ -106,7 +106,8 @@ struct ImportCategories {
             }
         }
         let remarks =
-            try (isPast ? [Sentence("Meals that are charged already are corrected by the accountant's recount.")] : []) + doubles(children, in: transaction)
+            try (isPast ? [Sentence("Meals that are charged already are corrected by the accountant's recount.")] : [])
+            + doubles(children, in: transaction)
         return ListOutcome(
             [.init("new or changed", news), .init("as before", stored.count - news)], isNews: news > 0, bad: bad, remarks: remarks,
             stored: stored)

@@ -133,7 +133,8 @@ struct CertificateDeskPage: Page {
             },
         ].compactMap(\.self)
         if lists.isEmpty {
-            nothing = .empty(visit.tr("Nothing waits for you"), visit.tr("Requests of families and numbers that disagree will appear here."))
+            nothing = .empty(
+                visit.tr("Nothing waits for you"), visit.tr("Requests of families and numbers that disagree will appear here."))
         }
         totals = visit.tr("Children: %@, with a certificate: %@, activated: %@", sum(\.pupils), sum(\.issued), sum(\.active))
         if let sent = visit.query(Self.sent) { notices.append(visit.tr("Sent to be issued: %@.", sent)) }

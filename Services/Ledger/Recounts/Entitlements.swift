@@ -67,10 +67,8 @@ struct Entitlements: Sendable {
                 as: UUID.self))
         let all: [ClassStay] = try Directory.stays(ofPupils: children.filter { !erased.contains($0) }, in: transaction)
         stays = Dictionary(grouping: all, by: \.personID).mapValues { $0.filter { $0.schoolID == school } }
-        grades = Dictionary(
-            try transaction.rows(
-                "select id, grade from directory_class where id = any(\(Array(Set(all.map(\.classID)))))",
-                as: UUID.self, Int.self), uniquingKeysWith: { $1 })
+        let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID))), in: transaction)
+        grades = Dictionary(classes.map { ($0.id, $0.name.grade) }, uniquingKeysWith: { $1 })
         let held: [(UUID, [Document])] = try transaction.rows(
             """
             select person_id, category_id, valid_from, valid_until from meal_entitlement

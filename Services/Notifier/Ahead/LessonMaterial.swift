@@ -56,11 +56,13 @@ struct LessonMaterial: Sendable {
         var taught: [UUID: [TaughtLesson]] = [:]
         let written: [(group: UUID, isLast: Bool, lesson: TaughtLesson, homework: String?)] = try tx.records(
             """
-            (select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id) as place,
-                subject, day, number, topic, case when due_on is null then homework end as homework, true as is_last
-            from lesson_record
-            where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
-            order by coalesce(group_id, class_id), subject, day desc, number desc)
+            select place, subject, day, number, topic, homework, true as is_last from (
+                select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id) as place,
+                    subject, day, number, topic, case when due_on is null then homework end as homework
+                from lesson_record
+                where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
+                order by coalesce(group_id, class_id), subject, day desc, number desc
+            ) latest
             union all
             select coalesce(group_id, class_id), subject, day, number, topic, null, false from lesson_record
             where \(isTheirs) and day between \(topicsSince ?? day) and \(day)

@@ -72,7 +72,8 @@ extension AnnouncementsPage {
             written: read.written.map { row($0, readers: read.counts[$0.id] ?? 0) }, hasWritten: !read.written.isEmpty,
             mayWrite: read.mayWrite,
             empty: news.isEmpty && read.errands.isEmpty
-                ? .empty(visit.tr("No news from the school"), visit.tr("What the school or the class teacher announces appears here.")) : nil
+                ? .empty(visit.tr("No news from the school"), visit.tr("What the school or the class teacher announces appears here."))
+                : nil
         )
     }
 

@@ -27,7 +27,8 @@ extension OwnBooksPage {
         done = visit.isAsked(ProlongForm.done) ? visit.tr("Prolonged.") : nil
         self.loans = loans.map { LoanRow($0, for: .reader, hasLeft: pupil?.isGone(from: $0.schoolID) == true, visit) }
         hasLoans = !loans.isEmpty
-        nothing = .empty(visit.tr("You have no books of the library"), visit.tr("What you borrow at the library appears here with its day."))
+        nothing = .empty(
+            visit.tr("You have no books of the library"), visit.tr("What you borrow at the library appears here with its day."))
         catalogues = schools.map { FamilyLibraryPage.Catalogue($0, isOne: schools.count == 1) }
     }
 }

@@ -41,6 +41,7 @@ struct AchievementInputs: Inputs {
     let subject = Input.line("subject", .tr("Subject or field"), maximumLength: Achievement.maximumLineLength).optional
     let participation = Input.storedName("form", .tr("Form of participation")).optional
     let day = Input.day("day").within(days: -maximumDaysAgo...0).explained(.tr("A day that has been, today at the latest."))
-    let teacher = Input.identifier("teacher", .tr("Teacher who coached"), hint: .tr("It will also appear in the teacher's portfolio.")).optional
+    let teacher = Input.identifier("teacher", .tr("Teacher who coached"), hint: .tr("It will also appear in the teacher's portfolio."))
+        .optional
     let files = Input.file("files", hint: .tr("Any file will do, a photo as well.")).many
 }

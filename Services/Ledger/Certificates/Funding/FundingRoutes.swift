@@ -63,8 +63,7 @@ struct FundingRoutes {
         book.form(
             "\(register)/corrections", .payCertificates, about: school, inputs: CorrectionPreview.inputs, again: again
         ) { try await forms.correct($0) }
-        book.form("\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment, again: again)
-        {
+        book.form("\(register)/payments", .payCertificates, about: school, inputs: RegisterForms.payment, again: again) {
             try await forms.pay($0)
         }
         book.form(
