@@ -36,6 +36,7 @@ enum LedgerHearings {
                 try PublishCertificates.follow(pupil.event, version: pupil.version, in: tx)
                 try WhenPupilAppears(pupil: pupil.event, version: pupil.version).react(
                     in: tx, outbox, cause: pupil.cause, at: Date())
+                try WhenRightsChange.noteMove(of: pupil.event, in: tx)
             },
         ])
 

@@ -8,7 +8,7 @@ import Service
 
 /// A job that publishes the sums of each open month that has changed, and once more when the month is over.
 ///
-/// Canteen compares its sales with them.
+/// Canteen compares its sales with them. What was booked for a closed month meanwhile is noted for a recount.
 struct PublishMealMonths: RepeatedWork {
     static let name = "meal months"
 
@@ -30,23 +30,31 @@ struct PublishMealMonths: RepeatedWork {
         let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
         return try await Round.each("school", of: schools, id: \.school, in: database) { books in
             try await database.transaction { [outbox] tx in
-                try Self.dueMonths(of: books, at: until, in: tx).count { month in
+                let (months, since) = try Self.dueMonths(of: books, at: until, in: tx)
+                let today: Day = books.zone.day(of: now)
+                try WhenRightsChange.noteLateLines(at: books.school, since: since, today: today, in: tx)
+                return try months.count { month in
                     try Self.tell(month, of: books, sums: books.sums(of: month, until: until, in: tx), until: until, in: tx, outbox)
                 }
             }
         }
     }
 
-    private static func dueMonths(of books: MonthBooks, at until: Date, in transaction: borrowing Transaction) throws -> [Month] {
+    /// Returns the months to publish, and the moment since which movements count as new.
+    private static func dueMonths(
+        of books: MonthBooks, at until: Date, in transaction: borrowing Transaction
+    ) throws -> (months: [Month], since: Date) {
         let open = try transaction.rows(
             "select month, until, is_over from told_month where school_id = \(books.school) and not is_closed", as: Day.self, Date.self,
             Bool.self)
         let firstOpen = try books.lastClosed(in: transaction)?.next
-        let since = open.map(\.1).max().map { $0 - overlap } ?? firstOpen.map { books.zone.start(of: $0.first) }
-        let changed = try books.months(changedSince: since ?? Date(timeIntervalSince1970: 0), in: transaction).map(\.first)
+        let since: Date =
+            open.map(\.1).max().map { $0 - overlap } ?? firstOpen.map { books.zone.start(of: $0.first) }
+            ?? Date(timeIntervalSince1970: 0)
+        let changed = try books.months(changedSince: since, in: transaction).map(\.first)
         let current = Month(of: books.zone.day(of: until))
         let ended = open.filter { !$0.2 && $0.0 < current.first }.map(\.0)
-        return Set(changed + ended).sorted().map(Month.init(of:)).filter { $0 >= (firstOpen ?? $0) }
+        return (Set(changed + ended).sorted().map(Month.init(of:)).filter { $0 >= (firstOpen ?? $0) }, since)
     }
 
     /// Stores a month's sums, publishes them if they or the month's state changed, and returns whether it did.

@@ -32,7 +32,10 @@ struct RecountMeals: Sendable {
         for difference in found {
             corrections.append(try post(difference, budget: budget, today: account.today, in: transaction, at: now))
         }
-        try WhenRightsChange.note(scope, at: school, today: account.today, in: transaction)
+        // His present school's recount may have waited for this one.
+        for place in Set([school, account.schoolID]).sorted() {
+            try WhenRightsChange.note(scope, at: place, today: account.today, in: transaction)
+        }
         // What counts against the limit may have changed where the balance has not.
         try transaction.execute("update meals_account set version = version + 1 where id = \(accountID)")
         let state: AccountState = (try transaction.account(of: account.personID, at: now) ?? account).state

@@ -39,6 +39,36 @@ enum WhenRightsChange {
         try note(.accounts([Account.id(of: document.personID): first]), at: document.schoolID, today: today, in: transaction)
     }
 
+    /// Notes a pupil whose move is dated back, at the schools whose budgets have paid for him since.
+    ///
+    /// It compares nothing, because his classes come by another queue and may not be here yet.
+    static func noteMove(of pupil: PupilChanged, in transaction: borrowing Transaction) throws {
+        guard let since = pupil.since, !pupil.ended else { return }
+        try transaction.execute(
+            """
+            insert into account_to_recount as known (school_id, account_id, first_day)
+            select school_id, account_id, min(day) from budget_part
+            where account_id = \(Account.id(of: pupil.personID)) and day >= \(since) and school_id <> \(pupil.schoolID)
+            group by school_id, account_id having sum(amount) > 0
+            on conflict (school_id, account_id) do update set first_day = least(known.first_day, excluded.first_day)
+            """)
+    }
+
+    /// Notes the accounts that differ after sales, refunds and reversals for closed months were booked since a moment.
+    static func noteLateLines(
+        at school: UUID, since moment: Date, today: Day, in transaction: borrowing Transaction
+    ) throws {
+        let late: [(UUID, Day)] = try transaction.rows(
+            """
+            select account_id, min(day) from meal_line
+            where supplier_id = \(OrganisationAccount.supplier.id(of: school)) and made_at >= \(moment)
+                and day < month and kind <> 'correction' and portions is not null
+            group by account_id
+            """, as: UUID.self, Day.self)
+        guard !late.isEmpty else { return }
+        try note(.accounts(Dictionary(late, uniquingKeysWith: min)), at: school, today: today, in: transaction)
+    }
+
     /// Notes the accounts that differ within a scope that lasts until today, and forgets those that no longer do.
     static func note(_ scope: Recount.Scope, at school: UUID, today: Day, in transaction: borrowing Transaction) throws {
         let compared: SQL =

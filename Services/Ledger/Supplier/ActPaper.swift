@@ -82,6 +82,6 @@ struct ActPaper: Sendable {
             signatures: contract.signatures(visit, customer: contract.signers.head))
         return Paper(
             title: visit.tr("Act of meals served"), school: contract.schoolName, period: visit.monthWithYear(act.month),
-            asOf: visit.today, parts: [part])
+            asOf: contract.closedOn ?? visit.today, parts: [part])
     }
 }

@@ -9,8 +9,8 @@ import Web
 /// The supplier and the school as a month's documents name them, and who signs for each.
 struct SupplyContract: Sendable {
     let school: UUID
-    /// Whether the month is closed; it then keeps the names as they were at its closing.
-    let isClosed: Bool
+    /// Nil while the month is open. A closed one keeps the names as they were at its closing.
+    let closedOn: Day?
     /// Whether the act has a column for each budget.
     let isBySource: Bool
     let schoolName: String
@@ -19,10 +19,12 @@ struct SupplyContract: Sendable {
     /// Whether the reader records payments, and may read children's account numbers.
     let isAccountant: Bool
 
+    var isClosed: Bool { closedOn != nil }
+
     init(for visit: Visit, month: Month, in tx: borrowing Transaction) throws {
         school = try visit.uuid("school")
         let closed = try tx.closedMealMonth(month, of: school)
-        isClosed = closed != nil
+        closedOn = closed?.closedOn
         isBySource = closed == nil || closed?.wording.isActBySource == true
         schoolName = try closed?.wording.school ?? Directory.school(school, in: tx)?.name ?? ""
         parties = try tx.supplyParties(of: school, at: closed?.closedAt)
