@@ -70,6 +70,31 @@ import Testing
         }
     }
 
+    @Test("SM-5, SM-12: a refund that frees a closed day's rate is counted on the accountant's first page")
+    func lateRefund() async throws {
+        try await School.run { school, readers in
+            let day: Day = School.october(1)
+            school.setClock(day)
+            try await school.save(.disabled, rates: [(1, 12_000)])
+            for meal in [MealKind.breakfast, .lunch] {
+                try await school.confirm(meal, of: [.disabled], in: school.senior, on: day)
+            }
+            school.setClock(School.november(2))
+            try await school.sign(readers.accountant)
+            try await school.close("2026-10", readers.accountant)
+            let breakfast: UUID = ConfirmMeal.saleID(of: school.id(.disabled), .breakfast, on: day)
+            try await school.refund(School.prices.breakfast, of: breakfast, to: .disabled)
+            try await school.sumUp()
+            #expect(try await readers.accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            try await Self.recount(school, readers.accountant)
+            #expect(try await !readers.accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            let account: Account? = try await school.site.ledger.database.read {
+                try $0.account(of: school.id(.disabled), at: school.site.now)
+            }
+            #expect(account?.balance == Money(roubles: 5_000))
+        }
+    }
+
     @Test("SM-4, AC-12: a lunch that is refunded out of a basket is no child-day, and can be sold again")
     func refundedLine() async throws {
         try await School.run { school, _ in

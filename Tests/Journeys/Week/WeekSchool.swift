@@ -156,9 +156,10 @@ final class WeekSchool: Sendable {
         }
     }
 
-    /// Ledger's own consumer of charges reads the real clock, so its handlers are called with the test's.
+    /// Ledger's own consumers of charges and free meals read the real clock, so their handlers get the test's.
     private func decide(_ type: String, _ body: Bytes) async throws {
-        guard type == Charge.name || type == WithdrawCharge.name else {
+        let timed: [String] = [Charge.name, WithdrawCharge.name, MealCategoryChanged.name, MealEntitlementChanged.name]
+        guard timed.contains(type) else {
             let message = Messaging.Subscription.Arrived(body: body.bytes, routingKey: type, receivedAt: now)
             return try await consume(type, in: ledger, LedgerService.hearings(ledger)) { try $0.read(message, EventCoding.decoder) }
         }
@@ -166,6 +167,12 @@ final class WeekSchool: Sendable {
             if type == Charge.name {
                 let charge = try Envelope.decode(body.bytes, as: Charge.self, with: EventCoding.decoder)
                 try WhenChargeIsAsked(now: now).react(to: [charge], in: transaction, outbox)
+            } else if type == MealCategoryChanged.name {
+                let heard = try Envelope.decode(body.bytes, as: MealCategoryChanged.self, with: EventCoding.decoder)
+                try WhenRightsChange.react(to: heard, in: transaction, at: now)
+            } else if type == MealEntitlementChanged.name {
+                let heard = try Envelope.decode(body.bytes, as: MealEntitlementChanged.self, with: EventCoding.decoder)
+                try WhenRightsChange.react(to: heard, in: transaction, at: now)
             } else {
                 let withdrawal = try Envelope.decode(body.bytes, as: WithdrawCharge.self, with: EventCoding.decoder)
                 try WhenChargeIsWithdrawn(now: now).react(to: [withdrawal], in: transaction, outbox)

@@ -238,32 +238,4 @@ import Testing
             #expect(try await books.firstDifference() == nil)
         }
     }
-
-    @Test("SM-3, SM-5: the same meals cost the same whenever the document came", arguments: Seeds.of(UInt64(1)...3))
-    func anyOrder(_ seed: UInt64) async throws {
-        var dice: SeededGenerator = SeededGenerator(seed: seed)
-        try await open()
-        try await school.rate(16_804, of: school.poor, meals: ["breakfast", "lunch"], version: 2)
-        try await school.rate(7_109, of: school.primary, meals: dice.chance(50) ? ["breakfast"] : ["breakfast", "lunch"])
-        try await school.document(of: masha, from: today - 1)
-        let baskets: [[String]] = [["breakfast"], ["lunch"], ["breakfast", "lunch"]]
-        let sales: [(meals: [String], day: Day, juice: Bool, refunded: Bool)] = (0..<4).map { _ in
-            (baskets[dice.below(3)], today - dice.below(3), dice.chance(50), dice.chance(30))
-        }
-        for child in [masha, books.egor] {
-            for sale in child == masha ? sales : sales.shuffled(using: &dice) {
-                let charge: Charge = try await school.eat(child, sale.meals, on: sale.day, juice: sale.juice)
-                if dice.chance(50) { try await school.recount() }
-                if sale.refunded { try await school.refund(charge, lines: [0]) }
-            }
-        }
-        try await school.document(of: books.egor, from: today - 1)
-        try await school.recount()
-        #expect(try await school.paid(by: masha) == school.paid(by: books.egor), "seed \(seed)")
-        for category in [school.poor, school.primary] {
-            #expect(try await school.paid(by: category, for: masha) == school.paid(by: category, for: books.egor), "seed \(seed)")
-        }
-        #expect(try await school.preview().differences.isEmpty, "seed \(seed)")
-        #expect(try await books.firstDifference() == nil, "seed \(seed)")
-    }
 }

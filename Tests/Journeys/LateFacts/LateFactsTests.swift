@@ -1,0 +1,182 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+@testable import Ledger
+
+@Suite("Two months of facts, on time and late") struct LateFactsTests {
+    @Test(
+        "SM-3, SM-5, SM-10, SM-12, AC-12: whenever facts come, all end with the model's sums, and closed papers stay",
+        arguments: Seeds.of(0..<8), [false, true])
+    func history(seed: Int, isLate: Bool) async throws {
+        let history: MealHistory = MealHistory(seed: seed)
+        let model: MealModel = MealModel(history)
+        try await PlayedHistory.play(history, as: isLate ? history.late(seed: seed) : history.onTime) { played in
+            let sums: [String: Int64] = try await played.sums()
+            let expected: [String: Int64] = model.sums
+            for name in Set(sums.keys).union(expected.keys).sorted() {
+                #expect(sums[name] == expected[name], "\(name)")
+            }
+            try await played.expectPapers()
+            // A recount would hide a wrongly divided charge, so on time only a refund or a return may cause one.
+            #expect(try await played.recountedDays().isSubset(of: model.unsettled) == !isLate)
+        }
+    }
+}
+
+/// Canteen and Ledger after a history.
+private struct PlayedHistory: Sendable {
+    private struct Closing: Sendable, Hashable {
+        let school: Int
+        let month: Int
+    }
+
+    private let canteens: TwoCanteens
+    private let accountants: [AccountantAtWork]
+    /// The papers of each month as they were on the day of its closing.
+    private var signed: [Closing: [String]] = [:]
+
+    private var ledger: Database { canteens.site.ledger.database }
+
+    static func play(
+        _ history: MealHistory, as entries: [MealHistory.Entry],
+        then check: @escaping @Sendable (PlayedHistory) async throws -> Void
+    ) async throws {
+        try await TestDatabase.with(CanteenService.migrations) { canteen in
+            try await TestDatabase.with(LedgerService.migrations) { ledger in
+                let site: WeekSchool = try await WeekSchool(canteen: canteen.database, ledger: ledger.database)
+                let canteens: TwoCanteens = TwoCanteens(site: site)
+                try await canteens.open()
+                try await canteens.publishMenus(for: history)
+                try await site.withPages(of: MealHistory.schools.map { (canteens.accountant(of: $0), []) }) {
+                    browsers in
+                    let accountants: [AccountantAtWork] = MealHistory.schools.map {
+                        AccountantAtWork(browser: browsers[$0], school: canteens.school($0), site: site)
+                    }
+                    var played: PlayedHistory = PlayedHistory(canteens: canteens, accountants: accountants)
+                    for entry in entries { try await played.live(entry) }
+                    try await played.finish()
+                    try await check(played)
+                }
+                #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+            }
+        }
+    }
+
+    private mutating func live(_ entry: MealHistory.Entry) async throws {
+        canteens.setClock(hour: entry.hour)
+        switch entry.fact {
+        case .closed(let school, let month):
+            let accountant: AccountantAtWork = accountants[school]
+            try await accountant.endWaits()
+            try await sumUp()
+            try await accountant.recount(month: month)
+            try await accountant.close(month: month)
+            signed[Closing(school: school, month: month)] = try await accountant.papers(month: month)
+        case .inHospital(let child, let days):
+            let school: Int = MealHistory.firstSchool(of: child)
+            let month: Int = try #require(MealHistory.months.firstIndex { $0.contains(days.lowerBound) })
+            try await accountants[school].strike(
+                TwoCanteens.day(days.lowerBound)...TwoCanteens.day(days.upperBound), month: month,
+                isClosed: signed[Closing(school: school, month: month)] != nil)
+        default: try await canteens.tell(entry.fact)
+        }
+    }
+
+    /// The accountants open only December's recount, to which their first page leads.
+    ///
+    /// One school's recount may wait for the other's, so there are two rounds.
+    private func finish() async throws {
+        let end: Int = MealHistory.lastDay * 24
+        canteens.setClock(hour: end + 12)
+        for accountant in accountants { try await accountant.endWaits() }
+        try await sumUp()
+        canteens.setClock(hour: end + 13)
+        for accountant in accountants + accountants { try await accountant.recount(month: 2) }
+        try await sumUp()
+        for accountant in accountants {
+            for month in AccountantAtWork.months.indices {
+                #expect(try await !accountant.recount(month: month), "nothing had led to month \(month)")
+            }
+        }
+    }
+
+    /// Ledger's job of every three minutes.
+    private func sumUp() async throws {
+        let parts: Parts = canteens.site.ledger
+        _ = try await PublishMealMonths(database: ledger, outbox: parts.outbox, logger: parts.logger)
+            .tell(at: canteens.site.now + 60)
+        try await canteens.site.deliver()
+    }
+
+    /// The sums of balances, acts and lists of compensation, under the model's names.
+    func sums() async throws -> [String: Int64] {
+        var sums: [String: Int64] = [:]
+        for child in MealHistory.grades.indices {
+            let account: Account? = try await ledger.read {
+                try $0.account(of: canteens.child(child), at: canteens.site.now)
+            }
+            sums["family \(child)"] = try TwoCanteens.paidIn - #require(account).balance.kopecks
+        }
+        for (school, accountant) in accountants.enumerated() {
+            var all: Shares = Shares()
+            for month in AccountantAtWork.months.indices {
+                all = try await all + act(of: accountant, month: month)
+                sums["compensation \(school)", default: 0] += try await accountant.compensation(month: month).total
+            }
+            sums["supplier \(school)"] = all.amount.kopecks
+            for fund in [Fund.federal, .regional, .municipal] {
+                sums["\(fund.rawValue) budget \(school)"] = all.part(of: fund).kopecks
+            }
+            #expect(try await booked(.supplier, of: accountant.school) == all.amount)
+            #expect(try await booked(.municipality, of: accountant.school) == -all.budget)
+        }
+        return sums.filter { $0.value != 0 }
+    }
+
+    /// Closed papers read as they were signed, and in every month act, report and sheets claim the same of the budget.
+    func expectPapers() async throws {
+        for (closing, papers) in signed {
+            let now: [String] = try await accountants[closing.school].papers(month: closing.month)
+            for (before, after) in zip(papers, now) { #expect(before == after, "\(closing)") }
+        }
+        for accountant in accountants {
+            for month in AccountantAtWork.months.indices {
+                let report: MonthPages.Report = try await accountant.browser.monthPage(
+                    accountant.page("meal-report", of: "ledger", month: month), as: MonthPages.Report.self)
+                let sheets: MonthPages.Sheets = try await accountant.browser.monthPage(
+                    accountant.page("meal-sheets", of: "canteen", month: month), as: MonthPages.Sheets.self)
+                let claimed: Int64 = try await act(of: accountant, month: month).budget.kopecks
+                #expect(report.total.amount == claimed, "month \(month)")
+                #expect(sheets.classes?.total?.budget ?? 0 == claimed, "month \(month)")
+                #expect(sheets.agreement.differences == [], "month \(month)")
+            }
+        }
+    }
+
+    func recountedDays() async throws -> Set<MealModel.ChildDay> {
+        let accounts: [UUID] = MealHistory.grades.indices.map { Account.id(of: canteens.child($0)) }
+        let rows: [(UUID, Day)] = try await ledger.rows(
+            "select account_id, day from correction", as: UUID.self, Day.self)
+        return Set(
+            try rows.map { account, day in
+                MealModel.ChildDay(
+                    child: try #require(accounts.firstIndex(of: account)), day: TwoCanteens.day(0).days(until: day))
+            })
+    }
+
+    private func act(of accountant: AccountantAtWork, month: Int) async throws -> Shares {
+        let asked: Month = try #require(Month(AccountantAtWork.months[month]))
+        return try await ledger.read { try $0.supplierAct(of: accountant.school, month: asked).shares }
+    }
+
+    private func booked(_ account: OrganisationAccount, of school: UUID) async throws -> Money {
+        try await ledger.rows("select amount from leg where account_id = \(account.id(of: school))", as: Money.self)
+            .total
+    }
+}
