@@ -176,8 +176,9 @@ struct MealHistory: Sendable {
 
     /// Returns the places of the documents' entering.
     @discardableResult
-    private mutating func enterDocuments(of child: Int, at school: Int, within days: Range<Int>, needs: [Int]) -> [Int]
-    {
+    private mutating func enterDocuments(
+        of child: Int, at school: Int, within days: Range<Int>, needs: [Int]
+    ) -> [Int] {
         dice.some(of: [Category.disabled, .poor], percent: 70).map { category in
             let document: Document = Document(child: child, school: school, category: category)
             let from: Int = dice.chance(50) ? days.lowerBound : days.lowerBound + dice.below(days.count)
