@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -54,6 +55,28 @@ struct Coverage: Sendable, Equatable {
 
     /// Returns, in one query, the coverage of each of these children who has a category that pays for meals.
     static func of(_ children: [UUID], at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Coverage] {
+        try of(children, at: school, on: day, held: "\(day) between e.from_on and e.until_on", in: transaction)
+    }
+
+    /// Returns what a child keeps at a school on the day on which he moved or left; nil on any other day.
+    ///
+    /// He may have eaten there before the order was entered.
+    static func ofLeaver(
+        _ child: UUID, at school: UUID, on day: Day, in transaction: borrowing Transaction
+    ) throws -> Coverage? {
+        let stays: [ClassStay] = try Directory.stays(ofPupils: [child], in: transaction)
+        guard !stays.contains(where: { $0.schoolID == school && $0.includes(day) }) else { return nil }
+        let endedWithStay: SQL = """
+            e.until_on = \(day - 1) and coalesce(c.valid_until >= \(day), true)
+                and not exists (select from meal_entitlement where id = e.entitlement_id and valid_until < \(day))
+            """
+        return try of([child], at: school, on: day, held: endedWithStay, in: transaction)[child]
+    }
+
+    /// - Parameter held: the condition on a row `e` of `entitled` and its category `c`.
+    private static func of(
+        _ children: [UUID], at school: UUID, on day: Day, held: SQL, in transaction: borrowing Transaction
+    ) throws -> [UUID: Coverage] {
         let found = try transaction.records(
             """
             select e.person_id, e.grade, c.id, c.meals, e.kind = 'grade' as is_by_grade,
@@ -62,7 +85,7 @@ struct Coverage: Sendable, Equatable {
                 (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
                     where p.person_id = e.person_id and p.day = \(day) and p.category_id = c.id) as paid
             from entitled e join meal_category c on c.id = e.category_id
-            where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind <> 'home' and \(day) between e.from_on and e.until_on
+            where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind <> 'home' and \(held)
             order by e.kind <> 'grade', cardinality(c.meals), c.id
             """
         ) { row in

@@ -43,7 +43,14 @@ struct MonthChecks: Sendable {
         let until: Day
         let meals: [String]
         let isByGrade: Bool
+        /// Whether the category and the document still hold on the day after `until`.
+        let outlastsStay: Bool
         let rates: [(from: Day, amount: Money)]
+
+        /// The rate that the pupil keeps on the day on which he moved or left, as in `Coverage.ofLeaver`.
+        func rate(leavingOn day: Day) -> Money? {
+            outlastsStay && until == day - 1 ? rates.last { $0.from <= day }?.amount : nil
+        }
 
         func rate(on day: Day) -> Money? { from <= day && day <= until ? rates.last { $0.from <= day }?.amount : nil }
     }
@@ -67,9 +74,13 @@ struct MonthChecks: Sendable {
         let ofPupils = Dictionary(grouping: holdings, by: \.person)
         let covered = fed.filter { ofPupils[$0.person] != nil || !$0.parts.isEmpty }
         let sales = try MealSales(of: Array(Set(covered.map(\.person))), at: school, in: month, transaction)
+        let stays: [UUID: [ClassStay]] = Dictionary(
+            grouping: try Directory.stays(ofPupils: eaters, in: transaction), by: \.personID)
         for day in covered {
+            let isHere: Bool = stays[day.person]?.contains { $0.schoolID == school && $0.includes(day.day) } ?? false
             let held = (ofPupils[day.person] ?? []).compactMap { one in
-                one.rate(on: day.day).map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }
+                (isHere ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
+                    .map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }
             }
             let differences = sales.differences(of: day, held)
             if differences.total > .zero {
@@ -96,22 +107,26 @@ struct MonthChecks: Sendable {
         try transaction.records(
             """
             with category as materialized (
-                select c.id, c.meals, c.kind, array(select from_on from meal_rate where category_id = c.id order by from_on) as rate_days,
+                select c.id, c.meals, c.kind, c.valid_until,
+                    array(select from_on from meal_rate where category_id = c.id order by from_on) as rate_days,
                     array(select amount_kopecks from meal_rate where category_id = c.id order by from_on) as rates
                 from meal_category c where c.school_id = \(school) and c.kind <> 'home'
             ), held as materialized (
-                select person_id, class_id, category_id, from_on, until_on from entitled
-                where school_id = \(school) and kind <> 'home' and from_on <= \(month.last) and until_on >= \(month.first)
+                select person_id, class_id, category_id, entitlement_id, from_on, until_on from entitled
+                where school_id = \(school) and kind <> 'home' and from_on <= \(month.last)
+                    and until_on >= \(month.first - 1)
             )
             select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates,
-                c.kind = 'grade' as is_by_grade
+                c.kind = 'grade' as is_by_grade,
+                coalesce(least(c.valid_until, (select valid_until from meal_entitlement where id = e.entitlement_id))
+                    > e.until_on, true) as outlasts_stay
             from held e join category c on c.id = e.category_id
             """
         ) { row in
             try Holding(
                 person: row["person_id"], classID: row["class_id"], category: row["category_id"], from: row["from_on"],
                 until: row["until_on"],
-                meals: row["meals"], isByGrade: row["is_by_grade"],
+                meals: row["meals"], isByGrade: row["is_by_grade"], outlastsStay: row["outlasts_stay"],
                 rates: zip(row["rate_days", as: [Day].self], row["rates", as: [Money].self]).map { ($0, $1) })
         }
     }

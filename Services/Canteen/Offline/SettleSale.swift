@@ -38,7 +38,7 @@ struct SettleSale {
         let day = try Directory.zone(of: sale.school, in: transaction).day(of: soldAt)
         let person = try buyer(on: day, in: transaction)
         let meal = priced.meal?.rawValue ?? "buffet"
-        let (had, meals) = try sale.servings(priced, of: person, on: day, in: transaction)
+        let (had, meals) = try sale.servings(priced, of: person, on: day, isLate: true, in: transaction)
         let isNew =
             try transaction.execute(
                 """

@@ -109,14 +109,17 @@ struct SellGoods {
     ///
     /// A second portion that she confirmed is the family's. One that she was not asked about is named to Ledger, which pays a meal once.
     func servings(
-        _ priced: Basket.Priced, of person: UUID, on day: Day, in transaction: borrowing Transaction
+        _ priced: Basket.Priced, of person: UUID, on day: Day, isLate: Bool = false,
+        in transaction: borrowing Transaction
     ) throws -> (repeated: [Serving], meals: SoldMeals) {
         guard priced.meal != nil else { return ([], SoldMeals()) }
         try Serving.lock([person], in: transaction)
         let meals = Serving.meals(among: priced.items).subtracting(secondPortions ?? [])
         let had = try Serving.of([person], on: day, in: transaction)[person]?.filter { $0.sale != saleID } ?? []
         let seconds = Set(had.map(\.meal)).intersection(secondPortions ?? [])
-        let benefit = try Coverage.of(person, at: school, on: day, in: transaction)?.benefit(for: priced.portions, but: seconds)
+        var coverage: Coverage? = try Coverage.of(person, at: school, on: day, in: transaction)
+        if coverage == nil, isLate { coverage = try Coverage.ofLeaver(person, at: school, on: day, in: transaction) }
+        let benefit = coverage?.benefit(for: priced.portions, but: seconds)
         return (had.filter { meals.contains($0.meal) }, SoldMeals(portions: priced.portions, benefit: benefit))
     }
 

@@ -82,8 +82,12 @@ struct Entitlements: Sendable {
     func knows(_ child: UUID) -> Bool { stays[child]?.allSatisfy { grades[$0.classID] != nil } ?? false }
 
     /// Nil on a day on which he was in no class of the school.
+    ///
+    /// The day on which he moved or left counts too: he may have eaten there before the order was entered.
     func grade(of child: UUID, on day: Day) -> Int? {
-        stays[child]?.last { $0.includes(day) }.flatMap { grades[$0.classID] }
+        let own: [ClassStay] = stays[child] ?? []
+        let stay: ClassStay? = own.last { $0.includes(day) } ?? own.last { $0.until == day - 1 }
+        return stay.flatMap { grades[$0.classID] }
     }
 
     func categories(of child: UUID, on day: Day) -> [BudgetDay.Category] {

@@ -92,17 +92,22 @@ struct Recount: Sendable, Equatable {
             }
         guard !found.isEmpty else { return [] }
         // A meal is paid once. After a move that was dated back, the school that has paid gives its part back first.
-        let paidElsewhere: [ChildDay] = try transaction.rows(
+        let paid: [(ChildDay, [String])] = try transaction.rows(
             """
-            select m.person_id, p.day from meals_account m cross join lateral (
-                select day from budget_part where account_id = m.id and day >= \(first) and school_id <> \(school)
-                group by day having sum(amount) > 0
+            select m.person_id, p.day, p.meal from meals_account m cross join lateral (
+                select day, meal from budget_part where account_id = m.id and day >= \(first) and school_id <> \(school)
+                group by day, meal having sum(amount) > 0
             ) p where m.id = any(\(Array(Set(found.map(\.charge.accountID)))))
-            """, as: UUID.self, Day.self
-        ).map { ChildDay(child: $0.0, day: $0.1) }
-        return found.filter {
-            $0.cause == .withdrawn || !paidElsewhere.contains(ChildDay(child: $0.charge.personID, day: $0.charge.day))
-        }.sorted {
+            """, as: UUID.self, Day.self, String.self
+        ).map { (ChildDay(child: $0.0, day: $0.1), [$0.2]) }
+        let paidElsewhere: [ChildDay: [String]] = Dictionary(paid, uniquingKeysWith: +)
+        // On the day of a move each school pays for the meals that it served.
+        let waiting: [ChildDay] = found.compactMap { difference in
+            let day: ChildDay = ChildDay(child: difference.charge.personID, day: difference.charge.day)
+            let meals: [String] = paidElsewhere[day] ?? []
+            return difference.parts.contains { $0.amount > .zero && meals.contains($0.meal) } ? day : nil
+        }
+        return found.filter { !waiting.contains(ChildDay(child: $0.charge.personID, day: $0.charge.day)) }.sorted {
             ($0.charge.accountID, $0.charge.day, $0.charge.sale.soldAt, $0.charge.id)
                 < ($1.charge.accountID, $1.charge.day, $1.charge.sale.soldAt, $1.charge.id)
         }

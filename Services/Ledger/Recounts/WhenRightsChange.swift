@@ -39,7 +39,7 @@ enum WhenRightsChange {
         try note(.accounts([Account.id(of: document.personID): first]), at: document.schoolID, today: today, in: transaction)
     }
 
-    /// Notes a pupil whose move is dated back, at the schools whose budgets have paid for him since.
+    /// Notes a pupil whose move is dated back, at the schools whose budgets have paid for him after its day.
     ///
     /// It compares nothing, because his classes come by another queue and may not be here yet.
     static func noteMove(of pupil: PupilChanged, in transaction: borrowing Transaction) throws {
@@ -48,7 +48,7 @@ enum WhenRightsChange {
             """
             insert into account_to_recount as known (school_id, account_id, first_day)
             select school_id, account_id, min(day) from budget_part
-            where account_id = \(Account.id(of: pupil.personID)) and day >= \(since) and school_id <> \(pupil.schoolID)
+            where account_id = \(Account.id(of: pupil.personID)) and day > \(since) and school_id <> \(pupil.schoolID)
             group by school_id, account_id having sum(amount) > 0
             on conflict (school_id, account_id) do update set first_day = least(known.first_day, excluded.first_day)
             """)

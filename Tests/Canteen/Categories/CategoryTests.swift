@@ -332,6 +332,26 @@ extension CanteenOfTests {
         }
     }
 
+    @Test("SM-3: on the day of his move a pupil keeps the documents that hold on it, and no longer")
+    func dayOfMove() async throws {
+        _ = try await open(balance: 0)
+        let day: Day = canteen.today + 20
+        let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
+        let ended = try await canteen.category("Временная", .document, 1...11, [.lunch], roubles: 90)
+        try await canteen.give(poor, to: canteen.timur, number: "holds", from: canteen.today, until: nil)
+        try await canteen.give(ended, to: canteen.timur, number: "ends", from: canteen.today, until: day - 1)
+        let moved: PupilChanged = PupilChanged(
+            personID: canteen.timur, version: 9, schoolID: .v7(), classID: .v7(), accountNumber: "0270000009",
+            pupilCode: "I44F2EUE9")
+        let kept: [[UUID]?] = try await canteen.database.transaction { tx in
+            try Directory.apply([Told(moved, at: canteen.now + 20 * 86_400)], in: tx)
+            return try [day, day + 1].map {
+                try Coverage.ofLeaver(canteen.timur, at: canteen.school, on: $0, in: tx)?.categories.map(\.id)
+            }
+        }
+        #expect(kept == [[poor.id], nil])
+    }
+
     @Test("A document is kept for its term after its last day, its category's, or the child's leaving; one that holds stays")
     func retention() async throws {
         _ = try await open(balance: 0)

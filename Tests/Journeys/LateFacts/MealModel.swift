@@ -73,7 +73,8 @@ struct MealModel: Sendable {
     /// The daily rates of the categories that a child has at a school on a day.
     private func rates(of child: Int, at school: Int, on day: Int) -> [Category: Int64] {
         let hasMoved: Bool = moves[child].map { $0 <= day } ?? false
-        guard hasMoved == (school != MealHistory.firstSchool(of: child)) else { return [:] }
+        // The day of the move belongs to both schools.
+        guard moves[child] == day || hasMoved == (school != MealHistory.firstSchool(of: child)) else { return [:] }
         var held: [Category: Int64] = [:]
         for category in Category.allCases {
             let term: ClosedRange<Int>? = documents[

@@ -126,7 +126,7 @@ import Testing
         try await books.database.execute(
             "insert into closed_month (school_id, month, closed_at) values (\(books.school), \(october.first), now())")
         let signed: [SupplierAct.Row] = try await books.database.read { try $0.supplierAct(of: books.school, month: october).rows }
-        try await school.place(masha, at: .v7(), since: october.first + 22, version: 3)
+        try await school.place(masha, at: .v7(), since: october.first + 21, version: 3)
         try await school.document(of: masha, from: october.first)
         #expect(try await school.recount() == 1)
         #expect(try await school.paid(by: masha) == 33_000 - 17_600)
@@ -141,6 +141,18 @@ import Testing
         #expect(open.first?.shares.amount == .zero && open.first?.shares.budget == .roubles(176))
         #expect(report.corrections.map(\.childDays) == [1, 1] && report.own.isEmpty)
         #expect(try await books.firstDifference() == nil)
+    }
+
+    @Test("SM-3: the budget keeps paying for a meal of the day of a move, and gets back those of later days")
+    func dayOfMove() async throws {
+        try await open()
+        try await school.document(of: masha, from: today - 1)
+        for day in [today - 1, today] { try await school.eat(masha, on: day) }
+        try await school.place(masha, at: .v7(), since: today - 1, version: 3)
+        let found: [Recount.Difference] = try await books.database.read {
+            try Recount(of: books.school, [.school((today - 1)...today)], today: today, in: $0).differences
+        }
+        #expect(found.map(\.charge.day) == [today] && found.map(\.cause) == [.withdrawn])
     }
 
     @Test("AC-12: a corrected charge that is refunded or taken back gives each payer what he has in it")
