@@ -109,13 +109,17 @@ struct DayReport: Sendable, Equatable {
     private static func sales(
         _ school: UUID, on day: Day, in transaction: borrowing Transaction
     ) throws -> [SaleWithCharge] {
-        // Around midnight the two may have different days; a sale without the network has the till's.
+        // A class's meal may be confirmed and charged days later; a sale without the network has the till's day.
         try transaction.records(
             """
             select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
                 s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
-            from sale s left join attempt a on a.sale_id = s.id and s.state = 'completed' and a.state in ('accepted', 'withdrawing')
-            where s.school_id = \(school) and s.day between \(day - 1) and \(day + 1) and (s.day = \(day) or a.charged_on = \(day))
+            from sale s left join lateral (
+                select state, charged_on, charged_kopecks from attempt
+                where sale_id = s.id and s.state = 'completed' and state in ('accepted', 'withdrawing') offset 0
+            ) a on true
+            where s.school_id = \(school) and s.day between \(day - 60) and \(day + 1)
+                and (s.day >= \(day - 1) or s.class_id is not null) and (s.day = \(day) or a.charged_on = \(day))
                 and s.state in ('pending', 'completed')
             order by s.sold_at, s.id
             """, as: SaleWithCharge.self)
