@@ -115,7 +115,9 @@ extension RecountPage {
     ) -> CorrectionPreview.Row? {
         guard let account = differences.first.flatMap({ read.accounts[$0.charge.accountID] }) else { return nil }
         var details: [String] = RecountCause.allCases.compactMap { cause in
-            let days: [Day] = Set(differences.filter { $0.cause == cause }.map(\.charge.day)).sorted()
+            // These two causes have one wording.
+            let own: [Recount.Difference] = differences.filter { ($0.cause == .raised ? .granted : $0.cause) == cause }
+            let days: [Day] = Set(own.map(\.charge.day)).sorted()
             guard let first = days.first, let last = days.last else { return nil }
             let count: String = visit.trn(days.count, "%d day", "%d days")
             let when: String = first == last ? visit.date(first) : "\(visit.date(first)) – \(visit.date(last)), \(count)"

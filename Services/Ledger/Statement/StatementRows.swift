@@ -117,7 +117,7 @@ struct StatementRows {
         case .charge(.service): parts.append(whyCharged(service: line))
         case .subsidised where line.budget > .zero: parts.append(visit.tr("the family pays nothing"))
         case .subsidised: parts.append(visit.tr("paid by a subsidy as a whole"))
-        case .reversal: parts.append(visit.tr("the sale was not completed"))
+        case .reversal: parts.append(visit.tr("the sale was cancelled"))
         case .refund(_, let asker):
             if let asker { parts.append(visit.tr("asked by: %@", who(asker, isStaff: false))) }
             if let by = line.by { parts.append(visit.tr("confirmed by: %@", who(by, isStaff: true))) }

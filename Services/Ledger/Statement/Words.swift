@@ -75,9 +75,8 @@ extension Visit {
 
     func words(_ cause: RecountCause) -> String {
         switch cause {
-        case .granted: tr("a benefit applies, and the budget pays")
+        case .granted, .raised: tr("a benefit applies, and the budget pays more")
         case .withdrawn: tr("no benefit applied, and the budget does not pay")
-        case .raised: tr("the budget pays more by the benefit")
         case .lowered: tr("the budget pays less by the benefit")
         case .reassigned: tr("the budget pays by another benefit")
         }

@@ -15,6 +15,7 @@ struct ActPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let count: Int
+        let hasPortions: Bool
         let price: String?
         let sum: Figure
         let shares: [Figure]
@@ -70,7 +71,8 @@ extension ActPage {
         unfinished = read.unfinished(visit)
         rows = read.act.rows.map { row in
             Row(
-                title: visit.words(row.key), count: row.count, price: row.key.subject.price.map { visit.plain($0) },
+                title: visit.words(row.key), count: row.count, hasPortions: read.hasPortions(row),
+                price: read.hasPortions(row) ? row.key.subject.price.map { visit.plain($0) } : nil,
                 sum: figure(row.shares, of: row.key, by: nil),
                 shares: payers.map { figure(row.shares, of: row.key, by: $0) },
                 parts: columns.map { figure(row.shares, of: row.key, by: $0) })

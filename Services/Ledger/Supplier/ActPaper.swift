@@ -33,13 +33,19 @@ struct ActPaper: Sendable {
         return ActLines(school: school, month: act.month, row: key?.id(at: school), payer: payer).address
     }
 
+    /// False for a row that only moves money between payers. An act signed with one column for all keeps its figures.
+    func hasPortions(_ row: SupplierAct.Row) -> Bool {
+        row.count != 0 || row.shares.amount != .zero || !contract.isBySource
+    }
+
     /// Returns a row for each ration, then the total.
     private func table(_ visit: Visit) -> DataTable {
         let payers: [Shares.Payer] = self.columns
         func sums(_ shares: Shares) -> [TableCell] { [.money(shares.amount)] + payers.map { .money(shares[$0]) } }
         let rows = act.rows.enumerated().map { place, row -> TableRow in
             let price: TableCell = row.key.subject.price.map { .money($0) } ?? .empty
-            let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key)), .number(row.count), price]
+            let portions: [TableCell] = hasPortions(row) ? [.number(row.count), price] : [.empty, .empty]
+            let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key))] + portions
             return TableRow(ration + sums(row.shares))
         }
         let total: [TableCell] = [.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares)
@@ -55,9 +61,12 @@ struct ActPaper: Sendable {
     /// Returns what each source is to pay, with its КБК where the payer has one.
     private func dues(_ visit: Visit) -> [Paper.Block] {
         guard !sources.isEmpty else { return [] }
+        let holders: String = act.payers.filter { $0 != .budget }.map { visit.words($0).lowercased() }
+            .joined(separator: ", ")
         return Fund.allCases.filter { act.shares.part(of: $0) != .zero }.map { fund in
             let code: String? = contract.parties[.payer]?.expenseCodes[fund.rawValue]
-            let name: String = visit.words(fund) + (code.map { " (\(visit.tr("KBK")) \($0))" } ?? "")
+            let source: String = fund == .accounts ? "\(visit.words(fund)): \(holders)" : visit.words(fund)
+            let name: String = source + (code.map { " (\(visit.tr("KBK")) \($0))" } ?? "")
             return .fact("\(name), ₽", .money(act.shares.part(of: fund)))
         }
     }

@@ -13,9 +13,9 @@ enum SettlementTab: Sendable {
         return LinkRow(
             visit.tr("Settlement"),
             [
-                .init(visit.tr("The month's totals"), month, isCurrent: self == .month),
+                .init(visit.tr("Totals"), month, isCurrent: self == .month),
                 .init(visit.tr("Payments to the supplier"), supplier, isCurrent: self == .supplier),
-                .init(visit.tr("Payouts to families"), families, isCurrent: self == .families),
+                .init(visit.tr("Payouts"), families, isCurrent: self == .families),
             ])
     }
 }

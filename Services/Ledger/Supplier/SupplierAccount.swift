@@ -70,6 +70,19 @@ struct SupplierAccount: Sendable {
         return acts.map { act in (act, open.filter { $0.month == act.month }.map(\.left).total) }
     }
 
+    /// What the payments of no source have paid of each source's part, in the order in which they pay.
+    var paidWithoutSource: [(fund: Fund, amount: Money)] {
+        let named: SupplierAccount = SupplierAccount(acts: acts, payments: standing.filter { $0.fund != nil })
+        return Fund.allCases.reversed().map { (fund: $0, amount: named.debt(of: $0) - debt(of: $0)) }
+            .filter { $0.amount != .zero }
+    }
+
+    /// What a source owes; below zero when it has paid ahead.
+    private func debt(of fund: Fund) -> Money {
+        let (open, ahead) = dues
+        return open.filter { $0.fund == fund }.map(\.left).total - (ahead[fund] ?? .zero)
+    }
+
     /// What each source still owes of each act, and what it has paid ahead; the key nil holds advances of no source.
     ///
     /// A payment goes to the act that it names; advances, and what an act was paid too much, go to the oldest ones.

@@ -37,6 +37,8 @@ struct SupplierPage: Page {
     let debtTitle: String
     let debtText: String
     let sources: [Source]
+    /// How the payments of no source were divided; nil when they have paid nothing.
+    let split: String?
     /// The warning shown when the debt includes a month that is not closed.
     let unfinished: String?
     /// The acts, newest first, like `payments`.
@@ -68,6 +70,7 @@ extension SupplierPage {
         back = Routes.address("/ledger/schools/{school}/month", school)
         tabs = SettlementTab.supplier.row(at: school, visit)
         sources = Self.sources(of: account, at: school, visit)
+        split = Self.split(of: account, visit)
         supplier = parties[.supplier]?.details.name
         debt = account.debt()
         debtTitle = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
@@ -114,6 +117,14 @@ extension SupplierPage {
         details = Routes.address("/ledger/schools/{school}/supplier/details", school)
         statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)
         nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
+    }
+
+    private static func split(of account: SupplierAccount, _ visit: Visit) -> String? {
+        let parts: [String] = account.paidWithoutSource.map {
+            "\(visit.words($0.fund).lowercased()) \(visit.money($0.amount))"
+        }
+        guard !parts.isEmpty else { return nil }
+        return visit.tr("Payments without a source have covered: %@.", parts.joined(separator: "; "))
     }
 
     private static func sources(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Source] {

@@ -201,11 +201,11 @@ struct Words: Sendable {
 
     private func recount(_ amount: Money, _ causes: [RecountCause], from first: Day, to last: Day) -> String {
         let days: String = first == last ? format.date(first) : "\(format.date(first)) – \(format.date(last))"
-        let why: String = causes.map { cause -> String in
+        let distinct: [RecountCause] = causes.filter { $0 != .raised || !causes.contains(.granted) }
+        let why: String = distinct.map { cause -> String in
             switch cause {
-            case .granted: tr("a benefit applies, and the budget pays")
+            case .granted, .raised: tr("a benefit applies, and the budget pays more")
             case .withdrawn: tr("no benefit applied, and the budget does not pay")
-            case .raised: tr("the budget pays more by the benefit")
             case .lowered: tr("the budget pays less by the benefit")
             case .reassigned: tr("the budget pays by another benefit")
             }
