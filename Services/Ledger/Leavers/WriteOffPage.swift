@@ -13,11 +13,15 @@ struct WriteOffPage: Page {
     /// Nil when nothing can be written off.
     let preview: CorrectionPreview?
     let wrong: String?
+    /// Payments that wait and may be this family's.
+    let waiting: [PaymentRow]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let debt: WriteOff = try await database.read { try WriteOff(of: WriteOffForm.leaver(visit, in: $0), in: $0) }
         let account: Account = debt.account
+        waiting = try await database.read { try LikelyAccounts.waiting(for: account, in: $0, at: visit.now) }
+            .map { PaymentRow($0, visit) }
         visit.looks(at: account.personID)
         title = visit.tr("Write the debt off")
         accountNumber = account.number.spacedNumber

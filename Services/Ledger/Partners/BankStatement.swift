@@ -128,10 +128,11 @@ struct BankStatement {
         var named = Self.account(in: purpose)
         let isIncoming = isToUs || !document["ДатаПоступило"].isEmpty && document["ДатаСписано"].isEmpty
         if named == nil {
-            account.guess(Sentence("Payment %@ of %@, %@ ₽, waits: its purpose names no single account.", all: place.values))
+            account.guess(Sentence("Payment %@ of %@, %@ ₽: its purpose names no single account.", all: place.values))
         } else if !isIncoming, !payer.isEmpty || !payee.isEmpty {
             named = nil
-            account.guess(Sentence("Payment %@ of %@, %@ ₽, waits: the statement does not say whether it came in.", all: place.values))
+            account.guess(
+                Sentence("Payment %@ of %@, %@ ₽: the statement does not say whether it came in.", all: place.values))
         } else if !isIncoming {
             account.guess(Sentence("Payments that name neither side are read as incoming."))
         }

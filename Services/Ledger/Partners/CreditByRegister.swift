@@ -11,7 +11,7 @@ struct CreditByRegister {
     let schoolID: UUID
 
     /// - Throws: ``PartnerRefusal``; `paymentNotFound` when no such line with an account of the school's waits there,
-    ///   and `DecidePayment.Refusal` when somebody has decided otherwise about it.
+    ///   and `DecidePayment.Refusal` when somebody has decided otherwise about it, or has to.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> PartnerAnswer.Credited {
         try transaction.lockRegisters()
         guard let payment = try ListedPayment.one(number, of: partner, at: schoolID, in: transaction),
@@ -20,6 +20,7 @@ struct CreditByRegister {
         guard payment.outcome == nil || payment.paidAccount == payment.account else {
             throw DecidePayment.Refusal.settledAlready
         }
+        guard !payment.hasTwin else { throw DecidePayment.Refusal.maybeCredited }
         return try transaction.credit(payment, to: payment.account, isDecided: false, outbox, at: now)
     }
 
@@ -73,6 +74,21 @@ struct RegisterDay: Equatable, Sendable {
     let theirCount: Int
 
     var isEven: Bool { ours == theirs && ourCount == theirCount }
+
+    /// SQL that tells whether a `register_day d` has these schools' lines or payments, or was entered by them.
+    /// An empty day that the operator has loaded concerns every school that its partner serves.
+    static func concerns(_ schools: [UUID]) -> SQL {
+        let lines: SQL = "select from register_line x where x.partner_id = d.partner_id"
+        return """
+            (exists (\(lines) and x.day = d.day and x.school_id = any(\(schools)))
+                or exists (
+                    select from partner_payment x join meals_account own on own.id = x.account_id
+                    where x.partner_id = d.partner_id and x.partner_day = d.day and own.school_id = any(\(schools)))
+                or d.school_id = any(\(schools))
+                or d.school_id is null and not exists (\(lines) and x.day = d.day)
+                    and exists (\(lines) and x.school_id = any(\(schools))))
+            """
+    }
 }
 
 extension RegisterDay: Record {
@@ -109,7 +125,8 @@ extension Transaction {
                     where (a.partner_id, a.number, a.day, a.amount) = (l.partner_id, l.number, l.day, l.amount)
                         and a.outcome <> 'assigned')
             ) theirs
-            where partner.school_id is null or partner.school_id = any(\(schools))
+            where (partner.school_id is null or partner.school_id = any(\(schools)))
+                and \(RegisterDay.concerns(schools))
             order by d.day desc, partner.name limit 31
             """, as: RegisterDay.self)
     }

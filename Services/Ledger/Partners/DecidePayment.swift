@@ -22,6 +22,8 @@ struct DecidePayment: Sendable {
         case noAccount
         /// Somebody has settled it in another way.
         case settledAlready
+        /// It has a twin, so only a decision credits it.
+        case maybeCredited
     }
 
     let partner: String
@@ -62,6 +64,7 @@ struct DecidePayment: Sendable {
             // The partner's own call has brought it at this very moment.
             throw Refusal.settledAlready
         }
+        try WrittenOffDebt.cover(from: payment, on: account.number, by: by, in: tx, outbox, at: now)
         try note(.assigned, of: payment, paper: nil, in: tx, at: now)
     }
 

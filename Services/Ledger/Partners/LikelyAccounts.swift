@@ -23,6 +23,9 @@ struct LikelyAccounts {
         let className: ClassName?
         let isOpen: Bool
         let reasons: [Reason]
+        let debt: Money
+        /// What a leaver's payment gives back to the school.
+        let writtenOff: Money
     }
 
     private struct Candidate: Record {
@@ -67,17 +70,34 @@ struct LikelyAccounts {
             return reasons.isEmpty ? nil : (candidate, reasons)
         }
         let children: [ChildRecord] = try Directory.children(found.map(\.candidate.child), in: tx)
-        let proposals: [Proposal] = found.map { candidate, reasons in
+        let proposals: [Proposal] = try found.map { candidate, reasons in
             let className: ClassName? = children.first { $0.id == candidate.child }?.className
             let isNamed: Bool = className.map { Self.names($0, words) } ?? false
+            let losses: [WrittenOffDebt] = try candidate.isOpen ? [] : WrittenOffDebt.all(of: candidate.number, in: tx)
             return Proposal(
                 number: candidate.number, className: className, isOpen: candidate.isOpen,
-                reasons: reasons + (isNamed ? [.classNamed] : []))
+                reasons: reasons + (isNamed ? [.classNamed] : []), debt: max(.zero, candidate.debt),
+                writtenOff: losses.map(\.amount).total)
         }
         func rank(_ proposal: Proposal) -> (Int, String) {
             (-proposal.reasons.map(\.rawValue).reduce(0, +), proposal.number)
         }
         return Array(proposals.sorted { rank($0) < rank($1) }.prefix(Self.maximumCount))
+    }
+
+    /// Returns the payments that wait at an account's school and name it, or get it proposed.
+    static func waiting(for account: Account, in tx: borrowing Transaction, at now: Date) throws -> [ListedPayment] {
+        let queue: PaymentQueue = try PaymentQueue(at: account.schoolID, in: tx, at: now)
+        var found: [ListedPayment] = queue.ready.filter { $0.account == account.number }
+        for (place, payment) in queue.unclear.map(\.payment).enumerated() {
+            if payment.account == account.number {
+                found.append(payment)
+            } else if place < PaymentQueueView.maximumRows {
+                let proposals: [Proposal] = try LikelyAccounts(payment: payment).proposals(in: tx)
+                if proposals.contains(where: { $0.number == account.number }) { found.append(payment) }
+            }
+        }
+        return found
     }
 
     private func candidates(in tx: borrowing Transaction) throws -> [Candidate] {

@@ -28,6 +28,9 @@ struct ListedPayment: Sendable, Equatable {
     let outcome: Outcome?
     /// The number of the order by which it was returned.
     let paper: String?
+    /// Whether it waits while its account has got the same sum for the same day from another source. Registers and
+    /// statements number one payment differently, so only a person can tell whether it is the same money.
+    let hasTwin: Bool
 
     var waits: Bool { paidAccount == nil && outcome == nil }
 
@@ -61,7 +64,15 @@ struct ListedPayment: Sendable, Equatable {
                 case when s.number is not null and length(l.number) = 20 then s.document::integer::text
                     else l.number end as shown_number,
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
-                coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper
+                coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
+                p.number is null and exists (
+                    select from partner_payment t
+                    left join statement_payment ts on ts.partner_id = t.partner_id and ts.number = t.number
+                    where t.account_number = l.account_number and t.partner_day = l.day and t.amount = l.amount
+                        and case when ts.number is null then t.partner_id <> l.partner_id else s.number is null end
+                        and not exists (
+                            select from partner_cancel c where c.partner_id = t.partner_id and c.number = t.number)
+                ) as has_twin
             from register_line l
             join partner on partner.id = l.partner_id
             left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
@@ -80,6 +91,6 @@ extension ListedPayment: Record {
             account: row["account_number"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
             paidAccount: row["paid_account"], outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
-            paper: row["paper"])
+            paper: row["paper"], hasTwin: row["has_twin"])
     }
 }

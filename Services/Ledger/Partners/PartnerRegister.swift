@@ -171,8 +171,8 @@ struct PartnerRegister: Equatable, Sendable {
         try transaction.execute("delete from register_day where partner_id = \(partner.id) and day = any(\(days))")
         try transaction.execute(
             """
-            insert into register_day (partner_id, day, file, imported_at)
-            select \(partner.id), day, \(file), \(now) from unnest(\(days)) as new(day)
+            insert into register_day (partner_id, day, file, imported_at, school_id)
+            select \(partner.id), day, \(file), \(now), \(bringer.school)::uuid from unnest(\(days)) as new(day)
             """)
         try transaction.execute(
             """

@@ -51,7 +51,7 @@ struct PaymentForms: Sendable {
             case .noAccount:
                 throw FieldErrors(
                     Self.account, visit.tr("No pupil of this school, present or former, has this account."))
-            case .settledAlready:
+            case .settledAlready, .maybeCredited:
                 throw FieldErrors(Self.partner, visit.tr("This payment is settled already. Nothing was changed."))
             }
         }

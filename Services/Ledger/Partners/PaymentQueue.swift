@@ -11,6 +11,8 @@ struct PaymentQueue: Sendable {
         case unknownAccount
         /// The pupil has left, and owes less than the sum.
         case closedAccount
+        /// See `ListedPayment.hasTwin`.
+        case maybeCredited
     }
 
     /// The payments that can be credited together.
@@ -30,6 +32,8 @@ struct PaymentQueue: Sendable {
         for payment in waiting {
             if !payable.contains(payment.account) {
                 unclear.append((payment, payment.account.isEmpty ? .noAccount : .unknownAccount))
+            } else if payment.hasTwin {
+                unclear.append((payment, .maybeCredited))
             } else if let debt = debts[payment.account], debt < payment.amount {
                 unclear.append((payment, .closedAccount))
             } else {

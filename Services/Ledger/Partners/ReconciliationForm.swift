@@ -100,6 +100,8 @@ struct ReconciliationForm: Sendable {
         let put = CreditByRegister(partner: partner, number: number, schoolID: school)
         do {
             _ = try await database.transaction { [outbox] in try put.run(in: $0, outbox, at: visit.now) }
+        } catch DecidePayment.Refusal.maybeCredited {
+            return .seeOther(PaymentRow.address(number, of: partner, at: school))
         } catch is DecidePayment.Refusal {
             throw FieldErrors([Self.notCredited: visit.tr("This payment is settled already. Nothing was changed.")])
         } catch let refusal as PartnerRefusal {

@@ -83,6 +83,8 @@ struct ReconciliationPage: Page {
     let queues: [PaymentQueueView]
     let conflicts: [Conflict]
     let hasConflicts: Bool
+    /// Of the last two months.
+    let betweenSchools: [BetweenSchools]
 }
 
 extension ReconciliationPage {
@@ -94,6 +96,7 @@ extension ReconciliationPage {
         let school: UUID?
         let account: CellAccount?
         let queues: [PaymentQueueView]
+        let betweenSchools: [BetweenSchools]
     }
 
     /// How many payments the register has that was just brought in.
@@ -105,7 +108,9 @@ extension ReconciliationPage {
             let schools = try tx.deskSchools(of: visit.viewer)
             let partners = try tx.records(
                 """
-                select p.title, (select max(d.day) from register_day d where d.partner_id = p.id) as latest_day, p.name
+                select p.title, p.name, (
+                    select d.day from register_day d where d.partner_id = p.id and \(RegisterDay.concerns(schools))
+                    order by d.day desc limit 1) as latest_day
                 from partner p where p.school_id is null order by p.name
                 """
             ) { row in
@@ -130,10 +135,15 @@ extension ReconciliationPage {
             if visit.query(Self.lineCount) != nil, let school = schools.first {
                 account = try ImportedList.latestOutcome(at: ReconciliationForm.door, school, by: visit.viewer.personID, in: tx)?.account
             }
+            var between: [BetweenSchools] = []
+            for school in schools {
+                let since: Date = visit.now - 62 * 86_400
+                between += try BetweenSchools.all(of: school, from: since, until: visit.now + 86_400, visit, in: tx)
+            }
             return try Reading(
                 partners: partners, lines: tx.registerDifferences(schools: schools), conflicts: conflicts,
                 days: tx.registerDays(schools: schools), school: schools.first, account: account,
-                queues: PaymentQueueView.all(of: schools, visit, in: tx))
+                queues: PaymentQueueView.all(of: schools, visit, in: tx), betweenSchools: between)
         }
         let (partners, lines, conflicts, days) = (read.partners, read.lines, read.conflicts, read.days)
         let shown = lines.map { Line($0, ready: read.queues.flatMap(\.ready), visit) }
@@ -160,7 +170,7 @@ extension ReconciliationPage {
             bring: read.school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty,
             lines: shown, hasLines: !lines.isEmpty, mismatches: shown.filter { $0.kind != "onlyTheirs" },
             queues: read.queues,
-            conflicts: conflicts, hasConflicts: !conflicts.isEmpty)
+            conflicts: conflicts, hasConflicts: !conflicts.isEmpty, betweenSchools: read.betweenSchools)
     }
 }
 

@@ -36,7 +36,9 @@ extension ListDoor {
         let days = Set(register.lines.map(\.day))
         var own = register.account
         let known: [String: UUID] = try bringer.owners(of: register.lines.map(\.account), in: tx)
-        for line in register.lines where !line.account.isEmpty && known[line.account] == nil {
+        // A statement's are named below, by what its loading leaves waiting.
+        let ofRegister: [PartnerRegister.Line] = register.isStatement ? [] : register.lines
+        for line in ofRegister where !line.account.isEmpty && known[line.account] == nil {
             own.guess(Sentence("Payment %@ waits: the school has no account %@.", line.number, line.account))
         }
         let stored = register.lines.map { line in
@@ -62,9 +64,22 @@ extension ListDoor {
             return answer([], Sentence("It speaks of accounts of other schools too: the operator brings it in by a command."))
         }
         let before: [String] = try tx.registered(of: partner, on: days, at: schools)
+        let statement: LoadedStatement? =
+            try register.isStatement ? LoadedStatement(before: register, of: partner, by: bringer, in: tx) : nil
         let added: Int = try register.bring(of: partner, file: table.name, by: bringer, in: tx, at: context.now)
         let isNews: Bool = try added > 0 || tx.registered(of: partner, on: days, at: schools) != before
-        if register.isStatement { return answer([.init("not known before", added)], isNews: isNews) }
+        if let statement {
+            let left: LoadedStatement.Waiting = try statement.waiting(in: tx, at: context.now)
+            for note in left.notes { own.guess(note) }
+            let counts: [ListOutcome.Count] = [
+                .init("not known before", added + left.takenOver), .init("to be credited", left.ready),
+                .init("unclear", left.notes.count),
+            ]
+            guard left.ready > 0 else { return answer(counts, isNews: isNews) }
+            return answer(
+                counts, isNews: isNews,
+                Sentence("Loading credits nothing. After it, press «Credit all» on the page of registers."))
+        }
         let differing = try tx.registerDifferences(schools: schools).count { $0.name == partner.name && days.contains($0.day) }
         return answer([.init("differ from what came here", differing)], isNews: isNews)
     }

@@ -8,7 +8,7 @@ struct UnclearPaymentPage: Page {
     struct Proposal: Encodable, Sendable, Equatable {
         let number: String
         let numberText: String
-        /// The class, and whether the pupil has left.
+        /// The class, or what a leaver owes.
         let about: String
         let reasons: String
     }
@@ -101,9 +101,13 @@ extension UnclearPaymentPage.Proposal {
             case .classNamed: visit.tr("the purpose names this class")
             }
         }
+        var left: String = visit.tr("the pupil has left, and owes %@", visit.money(proposal.debt))
+        if proposal.writtenOff > .zero {
+            left += "; " + visit.tr("%@ were written off, and go back to the school", visit.money(proposal.writtenOff))
+        }
         self.init(
             number: proposal.number, numberText: proposal.number.spacedNumber,
-            about: proposal.isOpen ? proposal.className?.text ?? "" : visit.tr("the pupil has left"),
+            about: proposal.isOpen ? proposal.className?.text ?? "" : left,
             reasons: reasons.joined(separator: "; "))
     }
 }

@@ -63,6 +63,7 @@ struct SettlementPage: Page {
     let actPath: String
     let supplierPath: String
     let tabs: LinkRow
+    let betweenSchools: [BetweenSchools]
 }
 
 extension SettlementPage {
@@ -76,6 +77,7 @@ extension SettlementPage {
         let settlement: Settlement
         let supplier: SupplierAccount
         let today: Day
+        let betweenSchools: [BetweenSchools]
     }
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -92,7 +94,10 @@ extension SettlementPage {
             return try Reading(
                 schools: schools, names: names, school: school,
                 settlement: tx.settlement(of: school, in: month, zone), supplier: tx.supplierAccount(of: school),
-                today: zone.day(of: visit.now))
+                today: zone.day(of: visit.now),
+                betweenSchools: BetweenSchools.all(
+                    of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first), visit,
+                    in: tx))
         }
         guard let read else { throw Problem.notFound }
         let settlement = read.settlement
@@ -125,7 +130,7 @@ extension SettlementPage {
             ofOtherMonthsText: settlement.ofOtherMonths == .zero ? nil : visit.signed(settlement.ofOtherMonths), paidToSupplier: paid,
             paidText: visit.money(paid), owedToSupplier: owed, owedText: visit.money(owed), actPath: ActPage.address(read.school, month),
             supplierPath: Routes.address("/ledger/schools/{school}/supplier", read.school),
-            tabs: SettlementTab.month.row(at: read.school, visit))
+            tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools)
     }
 
     /// The same as a file for an office program.
@@ -155,7 +160,7 @@ extension SettlementPage {
             factsBelow: [
                 (visit.tr("Paid to the supplier"), .money(page.paidToSupplier)),
                 (visit.tr("Owed to the supplier at the month's end"), .money(page.owedToSupplier)),
-            ])
+            ] + page.betweenSchools.map { ($0.text, .money($0.amount)) })
         return .bytes(try table.xlsx(), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"settlement-\(page.month).xlsx\"")
     }
@@ -169,7 +174,7 @@ extension Visit {
         case ("topUp", "acquiring"): tr("Bank cards")
         case ("topUp", "terminal"): tr("Terminals")
         case ("topUp", "bankRegister"): tr("Banks")
-        case (_, "writeOffs"): tr("Debts written off")
+        case (_, "writeOffs"): line.amount < .zero ? tr("Written-off debts paid after all") : tr("Debts written off")
         case ("accrual", _): tr("Subsidies of the municipality")
         case ("expiry", _): tr("Subsidies back to the municipality")
         case ("charge", "municipality"):

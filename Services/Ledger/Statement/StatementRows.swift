@@ -100,6 +100,8 @@ struct StatementRows {
         case .payout: visit.tr("Paid out of the account")
         case .correction(.meal): visit.tr("Meals of %@ recounted", visit.date(line.corrected?.day ?? line.day))
         case .correction(.certificate): visit.tr("Payment under a contract corrected")
+        case .correction(.debt) where line.corrected?.cause == WrittenOffDebt.paidCause:
+            visit.tr("Written-off debt paid")
         case .correction(.debt): visit.tr("Debt written off")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")

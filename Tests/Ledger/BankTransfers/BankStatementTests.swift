@@ -51,7 +51,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         let register = try PartnerRegister.read(statement(paid, refund, document(3, "7.50", "питание")), name: "kl_to_1c.txt")
         #expect(register.faults.isEmpty && register.lines.map { "\($0.account) \($0.amount.kopecks)" } == ["0270000001 30000", " 750"])
         let said = register.account.lines.joined(separator: "\n")
-        for words in ["Payment 2 of 20.11.2026, 50,00 ₽ (…): It is an outgoing", "7,50 ₽, waits", "ПлательщикСчет"] {
+        for words in ["Payment 2 of 20.11.2026, 50,00 ₽ (…): It is an outgoing", "7,50 ₽: its", "ПлательщикСчет"] {
             #expect(said.contains(words), "\(words)")
         }
         for (file, words) in [(statement(paid, end: ""), "not whole"), (statement(refund), "no incoming payment")] {

@@ -130,6 +130,7 @@ extension SchoolOfTests {
                 #expect(answer.location == "/ledger/desk/registers?credited=\(count)")
             }
             #expect(try await school.roubles() == [300, 0, 50])
+            #expect(try await accountant.get("/ledger/desk/registers").body.contains("за учеников другой школы"))
 
             let bank: String = try #require(try await school.queue().unclear.first).payment.partnerName
             func send(_ number: Int, _ act: String, _ fields: [String: String] = [:]) async throws -> Browser.Seen {
@@ -262,6 +263,51 @@ extension SchoolOfTests {
         #expect(try await school.roubles() == [0, 0, 0])
         try await school.settle(queue.unclear[0].payment, .assign("0270000001"))
         #expect(try await school.roubles() == [5, 0, 0])
+    }
+
+    @Test("BY-04: a leaver's later payments give the school back what it wrote off, and no more")
+    func paidAfterWriteOff() async throws {
+        try await school.open()
+        let school: SchoolOfTests = school
+        try await school.decide([school.charge(school.masha, 80, offline: school.today)])
+        try await school.place(school.masha, number: 1, ended: true)
+        let payments: [Paid] = [
+            Paid(roubles: 30, purpose: "л/с 0270000001"), Paid(number: 2, roubles: 100, purpose: "л/с 0270000001"),
+        ]
+        try await school.load(statement(payments))
+        let warned: Int = try await school.database.transaction { tx in
+            guard let account = try tx.lockedAccount(.child(school.masha), at: school.now) else { return 0 }
+            let waiting: [ListedPayment] = try LikelyAccounts.waiting(for: account, in: tx, at: school.now)
+            try WriteOff(of: account, in: tx)
+                .post(reason: "Приказ 5", by: school.accountant, in: tx, school.outbox, at: school.now)
+            return waiting.count
+        }
+        #expect(warned == 2)
+        var balances: [Int64] = []
+        for payment in try await school.queue().unclear.map(\.payment) {
+            for _ in 1...2 { try await school.settle(payment, .assign("0270000001")) }
+            balances.append(try await school.roubles()[0])
+        }
+        #expect(balances == [0, 50])
+        #expect(try await school.firstDifference() == nil)
+    }
+
+    @Test("EX-9: another partner's register of a credited payment takes a decision, and is no other school's day")
+    func twin() async throws {
+        try await school.open()
+        let school: SchoolOfTests = school
+        let partner: Partner = TerminalOfTests.partner(.osmp)
+        try await school.database.transaction { try $0.keep(partner, at: school.now) }
+        try await school.load(statement([Paid(roubles: 40, purpose: "л/с 0270000001")]))
+        try await school.load(Data("txn_id,date,account,sum\n777,2026-11-20,0270000001,40.00\n".utf8), under: partner)
+        for payment in try await school.queue().ready { try await school.credit(payment) }
+        #expect(try await school.roubles() == [40, 0, 0])
+        let queue: PaymentQueue = try await school.queue()
+        #expect(queue.unclear.map(\.doubt) == [.maybeCredited])
+        try await school.settle(try #require(queue.unclear.first).payment, .assign("0270000001"))
+        #expect(try await school.roubles() == [80, 0, 0])
+        #expect(try await school.database.read { try $0.registerDays(schools: [school.school]) }.count == 2)
+        #expect(try await school.database.read { try $0.registerDays(schools: [.v7()]) }.isEmpty)
     }
 
     @Test("EX-9: a payment is credited once, whoever presses what and whichever statement brings it", arguments: 0..<8)

@@ -10,4 +10,18 @@
   };
   new MutationObserver(show).observe(block.querySelector("[data-fragment]"), { childList: true });
   show();
+  // A figure that is followed by a <template data-decision> waits for the reader: it becomes a line of the decisions.
+  const figures = document.querySelector(".figures");
+  const take = () => {
+    for (const line of figures.querySelectorAll("template[data-decision]")) {
+      block.querySelector("[data-fragment]").before(line.content);
+      line.previousElementSibling.remove();
+      line.remove();
+      show();
+    }
+  };
+  if (figures) {
+    new MutationObserver(take).observe(figures, { childList: true, subtree: true });
+    take();
+  }
 }

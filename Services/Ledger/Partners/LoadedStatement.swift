@@ -1,0 +1,68 @@
+import Foundation
+import Kernel
+import Postgres
+import Tables
+
+/// Tells what a statement leaves in its accountant's queues, so that its preview and the queues agree.
+struct LoadedStatement {
+    struct Waiting {
+        var ready: Int = 0
+        /// One for each unclear payment.
+        var notes: [Sentence] = []
+        /// How many were another school's until this loading.
+        var takenOver: Int = 0
+    }
+
+    private let schools: [UUID]
+    private let keys: Set<StatementNumbers.Key>
+    private let ofOthers: Set<StatementNumbers.Key>
+
+    /// Reads what is known of a statement's payments before it is brought in.
+    init(
+        before statement: PartnerRegister, of partner: Partner, by bringer: RegisterBringer,
+        in tx: borrowing Transaction
+    ) throws {
+        let all: [StatementNumbers.Key] = try StatementNumbers(statement.lines, of: partner, at: bringer.school, in: tx)
+            .keys()
+        let desks: [UUID] = bringer.desks ?? []
+        let others: [(UUID, String)] = try tx.rows(
+            """
+            select partner_id, number
+            from unnest(\(all.map(\.partnerID)), \(all.map(\.number))) as known(partner_id, number)
+            join statement_payment s using (partner_id, number) join register_line l using (partner_id, number)
+            where l.school_id <> all(\(desks))
+            """, as: UUID.self, String.self)
+        schools = desks
+        keys = Set(all)
+        ofOthers = Set(others.map { StatementNumbers.Key(partnerID: $0.0, number: $0.1) })
+    }
+
+    /// Returns what waits of it, once it is brought in.
+    func waiting(in tx: borrowing Transaction, at now: Date) throws -> Waiting {
+        var waiting = Waiting()
+        for school in schools {
+            let queue: PaymentQueue = try PaymentQueue(at: school, in: tx, at: now)
+            waiting.ready += queue.ready.count { keys.contains(Self.key(of: $0)) }
+            waiting.notes += queue.unclear.filter { keys.contains(Self.key(of: $0.payment)) }
+                .map { Self.note(on: $0.payment, $0.doubt) }
+            waiting.takenOver += (queue.ready + queue.unclear.map(\.payment)).count {
+                ofOthers.contains(Self.key(of: $0))
+            }
+        }
+        return waiting
+    }
+
+    private static func key(of payment: ListedPayment) -> StatementNumbers.Key {
+        StatementNumbers.Key(partnerID: payment.partnerID, number: payment.number)
+    }
+
+    private static func note(on payment: ListedPayment, _ doubt: PaymentQueue.Doubt) -> Sentence {
+        let number: String = payment.shownNumber
+        return switch doubt {
+        case .noAccount: Sentence("Payment %@ waits: the account is not clear.", number)
+        case .unknownAccount: Sentence("Payment %@ waits: the school has no account %@.", number, payment.account)
+        case .closedAccount: Sentence("Payment %@ waits: the pupil has left, and owes less than this.", number)
+        case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum for this day already.", number)
+        }
+    }
+}
