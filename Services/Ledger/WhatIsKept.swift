@@ -39,6 +39,7 @@ enum WhatIsKept {
         KeptTable("service_due", about: [], where: ofAccount, .kept(books)),
         KeptTable("subsidy", about: [], where: { "t.meals_id in (select id from account where person_id = \($0))" }, .kept(books)),
         KeptTable("supplier_payment", about: [], merely: ["made_by"], .kept(books)),
+        KeptTable("provider_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
         KeptTable("supply_party", about: [], merely: ["changed_by"], .kept("It names organisations; whoever entered it is a number.")),
         // Its details are those of a parent's account at a bank, and no part of the child's file.
         KeptTable("cash_out", about: [], hides: ["details"], where: ofAccount, .kept("An order to pay stays by law as it was given.")),

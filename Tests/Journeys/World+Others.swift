@@ -37,6 +37,7 @@ extension World {
                 compensationID: .v7(), version: 1, schoolID: world.school, personID: world.child,
                 month: Month(of: today).previous.first, amount: Money(kopecks: 16_804))
             let remittance: UUID = .v7()
+            let payee: UUID = .derived(from: world.school, "ledger.provider.школа")
             let contract = FundingRequested(
                 contractID: .v7(), version: 1, personID: world.child, organisationID: organisation, programme: "Шахматы", direction: "sport",
                 wholePrice: Money(kopecks: 10_000), hours: 1, groupFrom: today, groupUntil: today, from: today, until: today,
@@ -78,6 +79,13 @@ extension World {
                     terms: .init(rhythm: .visit, from: today - 30, until: nil), price: Money(kopecks: 10_000), places: nil,
                     audience: .init(grades: [], classes: []), by: colleague
                 ).run(in: tx, at: now)
+                try tx.execute(
+                    """
+                    insert into provider_order (id, school_id, provider_id, number, day, amount, name, inn, kpp,
+                        account, bank, city, bic, correspondent, kbk, oktmo, made_by, made_at)
+                    values (\(remittance), \(world.school), \(payee), 2, \(today), 100, 'Школа', '', '', '', '', '',
+                        '', '', '', '', \(colleague), \(now))
+                    """)
                 try SubscribeChild(id: subscription, service: service, child: world.child, agreed: nil, by: world.mother)
                     .run(in: tx, outbox, at: now)
                 try tx.execute(
@@ -93,6 +101,7 @@ extension World {
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
                     "subscription": subscription, "payment": payment, "list": list, "receipt": receipt, "organisation": organisation,
                     "order": order, "payout": compensation.compensationID, "remittance": remittance,
+                    "payee": payee, "disbursement": remittance,
                 ]
             }
         }

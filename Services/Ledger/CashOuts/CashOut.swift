@@ -17,8 +17,10 @@ enum CashOutWay: String, CaseIterable, Encodable, Sendable {
 /// The day by which a request must be answered: ten days, as consumers' law gives for money paid in advance.
 enum CashOutDeadline {
     static let days = 10
+    /// The fewest working days that ten days hold without holidays; holidays do not shorten them.
+    static let workingDays: Int = 6
 
-    static func due(askedOn day: Day) -> Day { day + days }
+    static func due(askedOn day: Day) -> Day { max(day + days, day.adding(workingDays: workingDays)) }
 }
 
 /// Why money was not held, paid or given free.

@@ -86,7 +86,9 @@ struct CashOutPage: Page {
     let available: Money
     let amount: Field
     let way: Field
+    /// The bank details as one text, which programs send.
     let details: Field
+    let bankFields: [Field]
     let wrong: String?
     /// Whether a request can be made: there is something, and none waits.
     let isOpen: Bool
@@ -116,7 +118,8 @@ extension CashOutPage {
                     "Up to %@. It is held from now on and cannot be spent.",
                     visit.money(max(account.available, .zero)))),
             way: form.field(CashOutInputs.way), details: form.field(CashOutInputs.details.or("")),
-            wrong: wrong["id"], isOpen: account.available > .zero && !requests.contains { $0.state == .asked },
+            bankFields: FamilyBankInputs.fields(form), wrong: wrong["id"] ?? wrong["details"],
+            isOpen: account.available > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { request in
                 Request(
                     id: request.id, state: request.state, amount: request.amount, amountText: visit.money(request.amount),
@@ -157,7 +160,12 @@ struct CashOutForm {
         let way = form[CashOutInputs.way] ?? .cashDesk
         var wrong = FieldErrors()
         let amount = form.read(CashOutInputs.amount, noting: &wrong)
-        let details = way == .bank ? form.read(CashOutInputs.details, noting: &wrong) : nil
+        var details: String?
+        if way == .bank {
+            details =
+                FamilyBankInputs.areSent(in: form)
+                ? FamilyBankInputs.text(in: form, noting: &wrong) : form.read(CashOutInputs.details, noting: &wrong)
+        }
         try wrong.throwIfAny()
         guard let amount else { return .noContent }
         let child = try visit.uuid("child")

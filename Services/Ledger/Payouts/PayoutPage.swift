@@ -16,6 +16,8 @@ struct PayoutPage: Page {
     let facts: [Fact]
     let saved: String?
     let alarm: String?
+    /// A warning that the order goes to another account than the family asked for.
+    let otherAccount: String?
     /// The URL of the compensation's row on Canteen's list, which names the child.
     let list: String?
     /// The URL of the order's file for 1С; nil until payee and payer are entered.
@@ -74,6 +76,7 @@ extension PayoutPage {
         facts = Self.facts(of: read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks]
+        otherAccount = Self.warning(about: payout, visit)
         if case .compensation(let month) = payout.ground {
             list = Routes.address(
                 "/canteen/schools/{school}/compensation", school, query: ["month": month.iso],
@@ -100,6 +103,14 @@ extension PayoutPage {
         paper = (isMarking ? sent : blank).field(PayoutForm.marking.paper, payout.order.map { "\($0.number)" })
     }
 
+    private static func warning(about payout: Payout, _ visit: Visit) -> String? {
+        guard case .cashOut(_, let details) = payout.ground, let payee = payout.order?.payee else { return nil }
+        let asked: BankParty = BankParty(writtenAs: details)
+        let differs: Bool = asked.account != payee.account || (!asked.bic.isEmpty && asked.bic != payee.bic)
+        guard !asked.account.isEmpty, differs else { return nil }
+        return visit.tr("The order's account or BIC is not that of the request. Check it with the family.")
+    }
+
     private static func facts(of read: Reading, _ visit: Visit) -> [Fact] {
         let payout: Payout = read.payout
         var facts: [Fact] = [
@@ -115,17 +126,5 @@ extension PayoutPage {
             facts.append(Fact(name: visit.tr("Purpose of the payment"), value: order.purpose))
         }
         return facts
-    }
-}
-
-extension BankParty {
-    /// Picks the accounts and the BIC out of details that a family wrote freely; the rest is left empty.
-    init(writtenAs text: String) {
-        let numbers: [String] = text.split { !($0.isASCII && $0.isNumber) }.map(String.init)
-        let accounts: [String] = numbers.filter { $0.count == 20 }
-        self.init(
-            name: "", inn: "", kpp: "", account: accounts.first { !$0.hasPrefix("301") } ?? "", bank: "", city: "",
-            bic: numbers.first { $0.count == 9 && $0.hasPrefix("04") } ?? "",
-            correspondent: accounts.first { $0.hasPrefix("301") } ?? "")
     }
 }

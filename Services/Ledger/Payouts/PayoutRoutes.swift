@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// The routes of payouts to families by bank (SM-10, BY-04).
+/// The routes of payouts to families and providers by bank (SM-10, BY-04).
 struct PayoutRoutes {
     let database: Database
     let outbox: Outbox
@@ -38,5 +38,29 @@ struct PayoutRoutes {
         book.askAgain(
             before: .post, "/ledger/schools/{school}/payouts/{payout}/order",
             "/ledger/schools/{school}/payouts/{payout}/payment")
+        addProviders(to: &book)
+    }
+
+    private func addProviders(to book: inout RouteBook) {
+        let database: Database = database
+        let school: RouteSubject = .school(parameter: "school")
+        let form: ProviderForm = ProviderForm(database: database)
+        let orders: String = "/ledger/schools/{school}/providers/{payee}/orders"
+        book.page("/ledger/schools/{school}/providers", .closeMealMonth, about: school) {
+            try await ProvidersPage(for: $0, database)
+        }
+        book.page("/ledger/schools/{school}/providers/{payee}", .closeMealMonth, about: school, inputs: Input.saved) {
+            try await ProviderPage(for: $0, database)
+        }
+        book.form(
+            orders, .closeMealMonth, about: school, inputs: ProviderForm.ordering,
+            again: { try await ProviderPage(for: $0, database, errors: $1) }
+        ) { try await form.order($0) }
+        book.file("\(orders)/{disbursement}/order.txt", .closeMealMonth, about: school, holding: .noNames) {
+            try await form.file($0)
+        }
+        book.post("\(orders)/{disbursement}/payment", .closeMealMonth, about: school) { try await form.mark($0) }
+        book.post("\(orders)/{disbursement}/cancellation", .closeMealMonth, about: school) { try await form.cancel($0) }
+        book.askAgain(before: .post, orders)
     }
 }

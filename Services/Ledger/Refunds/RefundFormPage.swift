@@ -49,6 +49,9 @@ struct RefundFormPage: Page {
     let sum: Field
     let reason: Field
     let wrong: String?
+    /// Whom to ask for the parents' part of a contract, and the contract's page for those who may see it.
+    let whomToAsk: String?
+    let contractPath: String?
     /// Whether a request can be made: something is left and none waits.
     let isOpen: Bool
     let requests: [Request]
@@ -181,8 +184,9 @@ extension RefundFormPage {
             )
         }
         guard let charge, let account else { throw Problem.notFound }
-        let isOfContract: Bool =
-            try await charge.purchase == .service ? database.read { try $0.isOfContract(charge: chargeID) } : false
+        let contract: (id: UUID, organisation: String)? =
+            try await charge.purchase == .service ? database.read { try $0.contract(ofCharge: chargeID) } : nil
+        let isOfContract: Bool = contract != nil
         let left = charge.isPosted ? charge.amount - charge.refunded : .zero
         let seesMoney = powers.may(.seeMoney, child)
         // Whoever is here without seeing the money is the cashier, who has sold it.
@@ -214,6 +218,9 @@ extension RefundFormPage {
                 : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave it empty to give back all that is ticked.")),
             reason: form.field(RefundInputs.reason),
             wrong: isOfContract ? visit.whoReturnsParentsPart : wrong["id"] ?? wrong[RefundInputs.lines],
+            whomToAsk: contract.map { visit.tr("Ask the organisation: %@.", $0.organisation) },
+            contractPath: powers.may(.seeContracts, child)
+                ? contract.map { Routes.address("/journal/children/{child}/contracts/{contract}", child, $0.id) } : nil,
             isOpen: !isOfContract && left > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney

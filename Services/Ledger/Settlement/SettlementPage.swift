@@ -62,6 +62,7 @@ struct SettlementPage: Page {
     let owedText: String
     let actPath: String
     let supplierPath: String
+    let providersPath: String
     let tabs: LinkRow
     let betweenSchools: [BetweenSchools]
 }
@@ -130,6 +131,7 @@ extension SettlementPage {
             ofOtherMonthsText: settlement.ofOtherMonths == .zero ? nil : visit.signed(settlement.ofOtherMonths), paidToSupplier: paid,
             paidText: visit.money(paid), owedToSupplier: owed, owedText: visit.money(owed), actPath: ActPage.address(read.school, month),
             supplierPath: Routes.address("/ledger/schools/{school}/supplier", read.school),
+            providersPath: Routes.address("/ledger/schools/{school}/providers", read.school),
             tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools)
     }
 

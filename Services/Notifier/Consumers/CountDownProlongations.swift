@@ -8,10 +8,13 @@ import Service
 
 /// The scheduled job that reminds parents of a prolonged contract on days 1, 4 and 6 (BY-20).
 ///
-/// Such a contract takes effect by itself unless the family refuses it within seven days (SE-17).
+/// Such a contract takes effect by itself unless the family refuses it within seven days (SE-17). Where holidays lengthen
+/// that time, the later two reminders keep their distance from its end.
 struct CountDownProlongations: RepeatedWork {
     static let name = "prolonged contracts"
     static let steps = [1, 4, 6]
+    /// How far back a prolongation may still be open: the New Year holidays make its week up to 18 days long.
+    private static let daysOpen: Int = 21
     /// The earliest hour for reminders: not at night, and in time for that day's digest.
     private static let firstHour = 9
 
@@ -30,7 +33,8 @@ struct CountDownProlongations: RepeatedWork {
 
     private func remind(of pupils: ItemFilter, at now: Date) async throws -> Int {
         try await database.transaction { tx in
-            let waiting = try Notice.prolongations(of: pupils, since: SchoolZone.moscow.day(of: now) - 9, in: tx)
+            let waiting = try Notice.prolongations(
+                of: pupils, since: SchoolZone.moscow.day(of: now) - Self.daysOpen, in: tx)
             guard !waiting.isEmpty else { return 0 }
             let zones = Dictionary(
                 try Directory.schools(Array(Set(waiting.compactMap(\.schoolID))), in: tx).map { ($0.id, $0.zone) },
@@ -48,8 +52,11 @@ struct CountDownProlongations: RepeatedWork {
     static func reminder(of told: Notice, at now: Date, in zone: SchoolZone) -> Notice? {
         let today = zone.day(of: now)
         guard case .enrolment(.prolonged, let programme, let until?) = told.facts, today <= until,
-            zone.timeOfDay(of: now).hour >= firstHour, let step = steps.last(where: { $0 <= told.day.days(until: today) })
+            zone.timeOfDay(of: now).hour >= firstHour
         else { return nil }
+        let added: Int = max(0, told.day.days(until: until) - 7)
+        let passed: Int = told.day.days(until: today)
+        guard let step = steps.last(where: { ($0 == steps.first ? $0 : $0 + added) <= passed }) else { return nil }
         return Notice(
             id: id(of: told.id, step), childID: told.childID, schoolID: told.schoolID, day: today, at: now, audience: told.audience,
             topic: told.topic, facts: .prolongationReminder(programme: programme, objectionUntil: until), version: told.version)

@@ -73,7 +73,7 @@ import Testing
             try await school.hearCertificate(of: "P1", version: 4, number: "4702118635", state: .active)
             try await school.hearCertificate(of: "P1", version: 3, answer: CertificateAnswer(commandID: second.commandID))
             let done = try await keeper.get(page).body
-            #expect(done.contains("4702118635, активирован") && done.contains("Активация: выполнено.") && !done.contains("Активировать"))
+            #expect(done.contains("4702118635, активирован") && done.contains("Активация — готово.") && !done.contains("Активировать"))
             #expect(try await keeper.get(registers.desk).body.contains("Ничего не ждёт решения"))
         }
     }

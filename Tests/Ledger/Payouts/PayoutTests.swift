@@ -113,4 +113,69 @@ import Testing
             #expect(try await school.firstDifference() == nil)
         }
     }
+
+    @Test("BY-04: holidays do not shorten the time for an answer") func deadline() throws {
+        for (asked, due) in [("2026-11-20", "2026-11-30"), ("2026-12-29", "2027-01-14")] {
+            #expect(CashOutDeadline.due(askedOn: try #require(Day(asked))).iso == due)
+        }
+    }
+
+    @Test("BY-04: a family's details are checked, and reach the order without retyping") func details() async throws {
+        #expect(BankParty(writtenAs: "счёт 40817 810 0 9991 0004312, БИК 044525225").account == "40817810099910004312")
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            try await school.topUp(school.masha, 500)
+            let mother: Browser = try await cabinet.mother()
+            let path: String = "/ledger/children/\(school.masha.text)/cash-outs"
+            let form: [String: String] = Self.order.merging(["amount": "300", "way": "bank"]) { $1 }
+            let refused = try await mother.post(path, form.merging(["account": "40817810000000000000"]) { $1 })
+            #expect(refused.body.contains(#"id="account-wrong""#))
+            #expect(try await mother.post(path, form).status == .seeOther)
+            let id: UUID = try #require(try await school.database.rows("select id from cash_out", as: UUID.self).first)
+            let page: String = "/ledger/schools/\(school.school.text)/payouts/\(id.text)"
+            let shown: String = try await cabinet.bookkeeper().get(page).body
+            for value in ["Домова Ирина Петровна", SupplierPaymentTests.account, "ПАО Сбербанк"] {
+                #expect(shown.contains("value=\"\(value)\""))
+            }
+        }
+    }
+
+    @Test("A provider's money is in one order at a time, and is owed again when that is cancelled") func provider()
+        async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            try await school.topUp(school.masha, 500)
+            let provider: UUID = try await school.database.transaction { tx in
+                let id: UUID = try tx.openProvider("ИП Кузнецов", of: school.school, at: school.now)
+                let account: UUID = Account.id(of: school.masha)
+                try tx.post(
+                    Posting(
+                        id: .v7(), kind: .payout, accountID: account, amount: .roubles(300),
+                        day: SchoolZone.moscow.day(of: school.now), by: school.mother, askedBy: school.mother,
+                        receipt: "1", legs: [.meals(account, -Money.roubles(300)), .organisation(id, .roubles(300))]),
+                    at: school.now)
+                return id
+            }
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let path: String = "/ledger/schools/\(school.school.text)/providers/\(provider.text)"
+            func form(_ amount: String, _ number: String) -> [String: String] {
+                Self.order.merging([
+                    "id": UUID.v7().text, "amount": amount, "number": number, "inn": "7707083893", "kpp": "770701001",
+                ]) { $1 }
+            }
+            #expect(try await cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
+            let first: [String: String] = form("200", "12")
+            for _ in 1...2 { #expect(try await accountant.post("\(path)/orders", first).status == .seeOther) }
+            #expect(try await accountant.post("\(path)/orders", form("200", "13")).status == .unprocessableContent)
+            #expect(try await accountant.get("\(path).json").body.contains(#""left":10000"#))
+            let ids: [UUID] = try await school.database.rows("select id from provider_order", as: UUID.self)
+            let order: String = "\(path)/orders/\(try #require(ids.first).text)"
+            #expect(try await accountant.post("\(order)/payment", [:]).status == .seeOther)
+            #expect(try await accountant.get(path).body.contains("оплачено"))
+            #expect(try await accountant.post("\(order)/cancellation", [:]).status == .seeOther)
+            #expect(try await accountant.post("\(order)/payment", [:]).status == .conflict)
+            #expect(try await accountant.get("\(path).json").body.contains(#""left":30000"#))
+        }
+    }
 }

@@ -9,6 +9,9 @@ enum GraveAct {
         return switch (parts.first, parts.last) {
         case ("supplier", "details"): "Save the bank details"
         case ("supplier", "payments"): "Record the payment to the supplier"
+        case ("certificate-registers", "details"): "Save the bank details"
+        case ("payouts", "order"), ("providers", "orders"): "Save the payment order"
+        case ("payouts", "payment"), ("certificate-registers", "payments"): "Record the payment"
         case ("cash-outs", "payment"): "Pay out the cash"
         case ("card-payments", "refunds"): "Refund to the bank card"
         case ("leavers", "payouts"): "Pay out the leaver's balance"

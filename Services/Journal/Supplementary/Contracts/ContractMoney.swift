@@ -8,7 +8,7 @@ struct ContractMoney: Encodable, Sendable, Equatable {
         let title: String
         let certificate: String
         let parents: String
-        /// A note on whether the certificate has paid for the month, and how much of the month was not delivered.
+        /// A note on whether the month is charged to the certificate, and how much of the month was not delivered.
         let note: String?
     }
 
@@ -29,7 +29,7 @@ struct ContractMoney: Encodable, Sendable, Equatable {
         months = schedule.map { month in
             let percent = one.contract.funding?.undelivered(in: month.month) ?? 0
             let notes = [
-                month.isPaid ? visit.tr("the certificate has paid") : nil,
+                month.isPaid ? visit.tr("charged to the certificate") : nil,
                 percent > 0 ? visit.tr("%@ percent not delivered", percent) : nil,
             ]
             let note = notes.compactMap(\.self).joined(separator: ", ")

@@ -11,7 +11,7 @@ struct OwnContractPage: Page {
         let title: String
         let certificate: String
         let parents: String
-        /// A note on whether the certificate has paid for the month, and how much of the month was not delivered.
+        /// A note on whether the month is charged to the certificate, and how much of the month was not delivered.
         let note: String
     }
 
@@ -20,6 +20,9 @@ struct OwnContractPage: Page {
         let fields: [Field]
         let isForGroup: Bool
         let isOpen: Bool
+        /// What the typed share would return, and the key that confirms it.
+        let warning: String?
+        let shown: String
     }
 
     /// The personal data that the family shared with its application (ID-39).
@@ -88,7 +91,7 @@ extension OwnContractPage {
         months = (answer?.months ?? []).map { month in
             let percent = contract.funding?.undelivered(in: month.month) ?? 0
             let notes = [
-                month.isPaid ? visit.tr("the certificate has paid") : nil,
+                month.isPaid ? visit.tr("charged to the certificate") : nil,
                 percent > 0 ? visit.tr("%@ percent not delivered", percent) : nil,
             ]
             return Month(
@@ -103,7 +106,9 @@ extension OwnContractPage {
                 fields: [
                     form.field(inputs.month, latest, among: begun.map { ($0, visit.format.month($0, thisYear: today.year)) }),
                     form.field(inputs.percent),
-                ], isForGroup: form.reader?[inputs.isForGroup] ?? false, isOpen: errors != nil)
+                ], isForGroup: form.reader?[inputs.isForGroup] ?? false, isOpen: errors != nil,
+                warning: errors?["shown"],
+                shown: errors?["shown"] == nil ? "none" : form.reader.map(RecordUndelivered.key) ?? "none")
         }
         let given = read.data?.lines(visit) ?? []
         sent = given.isEmpty ? nil : Sent(lines: given)

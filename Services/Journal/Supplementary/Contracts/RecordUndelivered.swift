@@ -15,6 +15,8 @@ struct RecordUndelivered {
             "percent", .tr("Not delivered, %"), in: 1...100, hint: .tr("Of the whole month. It can be raised later, but not lowered."))
         /// Whether the share applies to every contract of the group that has this month.
         let isForGroup = Input.tick("whole-group")
+        /// The share whose sums the page has shown. A program that sends none is not asked again.
+        let shown: Input<String?> = Input.line("shown", .tr("Month"), maximumLength: 60).optional
     }
 
     static let inputs = Fields()
@@ -48,9 +50,37 @@ struct RecordUndelivered {
             }
             let all = try reader[inputs.isForGroup] == true ? StudyContract.found("c.group_id = \(contract.groupID)", in: tx) : [contract]
             let share = UndeliveredShare(month: month, percent: percent)
+            if let shown = reader[inputs.shown] ?? nil, shown != Self.key(of: reader) {
+                throw FieldErrors(["shown": Self.warning(about: all, share, on: today, visit)])
+            }
             try FundingRequests.tell(try Self.raise(all, to: share, on: today, in: tx), in: tx, outbox: outbox)
         }
         return .seeOther(Routes.address("/journal/schools/{school}/study-contracts/{contract}", school, id, query: ["done": "share"]))
+    }
+
+    /// Names the share that a form asks for, so that a changed one is shown anew.
+    static func key(of reader: FormReader) -> String {
+        "\(reader[inputs.month]?.iso ?? "")/\(reader[inputs.percent] ?? 0)/\(reader[inputs.isForGroup] == true)"
+    }
+
+    /// Says what a share would return. The sums are approximate: Ledger does the rounding.
+    private static func warning(
+        about contracts: [StudyContract], _ share: UndeliveredShare, on today: Day, _ visit: Visit
+    ) -> String {
+        var certificates: Int64 = 0
+        var parents: Int64 = 0
+        for contract in contracts where months(of: contract, on: today).contains(share.month) {
+            guard let funding = contract.funding,
+                let owed = funding.answer?.months.first(where: { $0.month == share.month })
+            else { continue }
+            let before: Int = funding.undelivered(in: share.month)
+            guard before < share.percent else { continue }
+            certificates += owed.certificate.kopecks * Int64(share.percent - before) / Int64(100 - before)
+            parents += owed.parents.kopecks * Int64(share.percent - before) / Int64(100 - before)
+        }
+        return visit.tr(
+            "About %@ goes back to certificates and %@ to parents. This cannot be undone. Press again to confirm.",
+            visit.format.money(Money(kopecks: certificates)), visit.format.money(Money(kopecks: parents)))
     }
 
     /// Raises the month's undelivered share on the contracts where it is smaller, and returns their identifiers.

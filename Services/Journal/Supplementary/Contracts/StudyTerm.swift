@@ -35,8 +35,8 @@ struct StudyTerm: Sendable, Equatable {
 
     /// How many working days after Ledger's answer the parent has to consent, the last one included.
     static let workingDaysToConsent: Int = 7
-    /// How many days after a prolongation the family has to object, the last one included (SE-17).
-    static let daysToObject = 7
+    /// The last day to object to a prolongation: seven days (SE-17), and never fewer than five working days.
+    static func lastDayToObject(toldOn day: Day) -> Day { max(day + 7, day.adding(workingDays: 5)) }
     /// How long before its last day, and after it, a contract is prolonged.
     static let daysBefore = 60
     static let daysAfter = 31
@@ -100,7 +100,9 @@ struct StudyTerm: Sendable, Equatable {
         }
         let next = max(ends + 1, today)
         guard next <= groupEnds else { return nil }
-        return StudyTerm(starts: next, ends: min(groupEnds, Self.lastDay(of: next.year)), objectionUntil: today + Self.daysToObject)
+        return StudyTerm(
+            starts: next, ends: min(groupEnds, Self.lastDay(of: next.year)),
+            objectionUntil: Self.lastDayToObject(toldOn: today))
     }
 
     /// Returns the last day of a financial year, which is 31 December.

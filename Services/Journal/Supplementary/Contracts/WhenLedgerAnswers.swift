@@ -33,7 +33,7 @@ package enum WhenLedgerAnswers {
         switch answer.state {
         case .reserved:
             // A family has its seven days from when it is told of the prolongation.
-            let objection = contract.term.objectionUntil.map { max($0, today + StudyTerm.daysToObject) }
+            let objection = contract.term.objectionUntil.map { max($0, StudyTerm.lastDayToObject(toldOn: today)) }
             try tx.execute(
                 """
                 update study_contract

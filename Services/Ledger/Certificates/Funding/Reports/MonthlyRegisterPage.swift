@@ -50,6 +50,7 @@ struct MonthlyRegisterPage: Page {
         /// The corrections of earlier months; nil without any.
         let correctedText: String?
         let standing: RegisterStanding
+        let hasAdvance: Bool
     }
 
     static let template = "funding/register"
@@ -160,7 +161,7 @@ extension MonthlyRegisterPage {
                 advance: register.advance, advanceText: visit.money(register.advance), due: due,
                 dueText: visit.money(due),
                 correctedText: register.corrections.isEmpty ? nil : visit.money(register.corrected),
-                standing: RegisterStanding(one, form))
+                standing: RegisterStanding(one, form), hasAdvance: register.advance > .zero)
         }
         let paid = read.parents.values.map(\.paid).total
         let owed = read.parents.values.map(\.owed).total

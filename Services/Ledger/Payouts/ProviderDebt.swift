@@ -1,0 +1,82 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a school owes to a provider of paid services, or to an organisation for the parents' parts of contracts.
+struct ProviderDebt: Sendable, Equatable {
+    let id: UUID
+    let name: String
+    /// All that families have paid for him, less refunds.
+    let earned: Money
+    let paid: Money
+    /// The sum of the orders that wait for their mark.
+    let ordered: Money
+
+    /// What a new order may hold. Below zero after a late refund, which later charges then make up for.
+    var left: Money { earned - paid - ordered }
+}
+
+extension ProviderDebt: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], name: row["name"], earned: row["earned"], paid: row["paid"], ordered: row["ordered"])
+    }
+}
+
+/// A payment order to a provider.
+struct ProviderOrder: Sendable, Equatable {
+    let id: UUID
+    let number: Int
+    let day: Day
+    let amount: Money
+    let payee: BankParty
+    let isPaid: Bool
+    let isCancelled: Bool
+
+    var isWaiting: Bool { !isPaid && !isCancelled }
+}
+
+extension ProviderOrder: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], number: row["number"], day: row["day"], amount: row["amount"], payee: BankParty(row: row),
+            isPaid: row["is_paid"], isCancelled: row["is_cancelled"])
+    }
+}
+
+extension Transaction {
+    /// Returns a school's providers by name; or the one of an id.
+    func providerDebts(of school: UUID, id: UUID? = nil) throws -> [ProviderDebt] {
+        try records(
+            """
+            select p.account_id as id, p.name, books.earned, orders.paid, orders.ordered
+            from provider p
+            cross join lateral (
+                select coalesce(sum(moved), 0)::bigint as earned from organisation_line where line_of = p.account_id
+            ) books
+            cross join lateral (
+                select coalesce(sum(amount) filter (where marked_at is not null), 0)::bigint as paid,
+                    coalesce(sum(amount) filter (where marked_at is null), 0)::bigint as ordered
+                from provider_order where provider_id = p.account_id and cancelled_at is null
+            ) orders
+            where p.school_id = \(school) and coalesce(p.account_id = \(id)::uuid, true) order by p.name
+            """, as: ProviderDebt.self)
+    }
+
+    /// Returns one provider; throws `Problem.notFound` for another school's.
+    func providerDebt(_ id: UUID, of school: UUID) throws -> ProviderDebt {
+        guard let found = try providerDebts(of: school, id: id).first else { throw Problem.notFound }
+        return found
+    }
+
+    /// Returns a school's orders to a provider, newest first.
+    func providerOrders(to provider: UUID, of school: UUID) throws -> [ProviderOrder] {
+        try records(
+            """
+            select id, number, day, amount, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo,
+                marked_at is not null as is_paid, cancelled_at is not null as is_cancelled
+            from provider_order where provider_id = \(provider) and school_id = \(school) order by made_at desc, id desc
+            """, as: ProviderOrder.self)
+    }
+}

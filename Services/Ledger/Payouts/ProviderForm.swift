@@ -1,0 +1,113 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// Making a payment order to a provider, marking it as paid, and cancelling it.
+struct ProviderForm {
+    struct Ordering: Inputs {
+        let id: Input<UUID> = Input.identifier("id")
+        let amount: Input<Money> = Input.sum("amount", .tr("Sum"), upTo: Money(kopecks: 10_000_000_000))
+        let payee: BankPartyInputs = BankPartyInputs()
+        let number: Input<Int> = .orderNumber
+        let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -1830...30)
+    }
+
+    static let ordering: Ordering = Ordering()
+    let database: Database
+
+    /// Stores an order for no more than is left to pay. The same form twice stores one.
+    func order(_ visit: Visit) async throws -> Answer {
+        let inputs: Ordering = Self.ordering
+        let school: UUID = try visit.uuid("school")
+        let provider: UUID = try visit.uuid("payee")
+        let (token, amount, payee, number, day) = try await visit.formReader().read(
+            inputs.id, inputs.amount, inputs.payee, inputs.number, inputs.day)
+        let id: UUID = .derived(from: provider, "order \(token.text)")
+        try await database.once { tx in
+            try tx.lockPayouts(of: school)
+            let debt: ProviderDebt = try tx.providerDebt(provider, of: school)
+            if let known = try tx.providerOrders(to: provider, of: school).first(where: { $0.id == id }) {
+                if known.amount == amount, known.payee == payee, known.number == number, known.day == day { return }
+                throw FieldErrors([
+                    "id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")
+                ])
+            }
+            guard amount > .zero else { throw FieldErrors(inputs.amount, visit.tr("Write a sum above zero.")) }
+            guard amount <= debt.left else {
+                let left: String = visit.money(max(debt.left, .zero))
+                throw FieldErrors(inputs.amount, visit.tr("Only %@ is owed and not yet in an order.", left))
+            }
+            guard try !tx.isOrderNumberTaken(number, on: day, at: school, besides: id) else {
+                throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
+            }
+            try tx.execute(
+                """
+                insert into provider_order (id, school_id, provider_id, number, day, amount, name, inn, kpp, account,
+                    bank, city, bic, correspondent, kbk, oktmo, made_by, made_at)
+                values (\(id), \(school), \(provider), \(number), \(day), \(amount), \(payee.name), \(payee.inn),
+                    \(payee.kpp), \(payee.account), \(payee.bank), \(payee.city), \(payee.bic), \(payee.correspondent),
+                    \(payee.kbk), \(payee.oktmo), \(visit.viewer.personID), \(visit.now))
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    func mark(_ visit: Visit) async throws -> Answer {
+        try await database.once { tx in
+            try tx.lockPayouts(of: visit.uuid("school"))
+            let order: ProviderOrder = try Self.order(of: visit, in: tx)
+            guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
+            try tx.execute(
+                """
+                update provider_order set marked_by = \(visit.viewer.personID), marked_at = \(visit.now)
+                where id = \(order.id) and marked_at is null
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    /// Cancels an order that the bank has not paid, so that its sum is owed again.
+    func cancel(_ visit: Visit) async throws -> Answer {
+        try await database.once { tx in
+            try tx.lockPayouts(of: visit.uuid("school"))
+            let order: ProviderOrder = try Self.order(of: visit, in: tx)
+            try tx.execute(
+                """
+                update provider_order set cancelled_by = \(visit.viewer.personID), cancelled_at = \(visit.now)
+                where id = \(order.id) and cancelled_at is null
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    func file(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let (order, payer) = try await database.read {
+            try (Self.order(of: visit, in: $0), $0.supplyParties(of: school)[.payer])
+        }
+        guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
+        guard !order.isPaid else { throw Problem(.conflict, "This is paid already: its order is not given out again.") }
+        guard let payer else { throw Problem(.conflict, "A payment order needs the details of payee and payer.") }
+        return PaymentOrder(
+            number: order.number, day: order.day, amount: order.amount, payer: payer.details, payee: order.payee,
+            subject: "Перечисление платы родителей за услуги"
+        ).download(madeOn: visit.today)
+    }
+
+    private static func order(of visit: Visit, in tx: borrowing Transaction) throws -> ProviderOrder {
+        let id: UUID = try visit.uuid("disbursement")
+        let orders: [ProviderOrder] = try tx.providerOrders(to: visit.uuid("payee"), of: visit.uuid("school"))
+        guard let found = orders.first(where: { $0.id == id }) else { throw Problem.notFound }
+        return found
+    }
+
+    private static func back(_ visit: Visit) throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let provider: UUID = try visit.uuid("payee")
+        return .seeOther(
+            Routes.address("/ledger/schools/{school}/providers/{payee}", school, provider, query: ["saved": 1]))
+    }
+}

@@ -1,0 +1,94 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a school owes to one provider, with the orders by which it pays him.
+struct ProviderPage: Page {
+    typealias Fact = SupplierPaymentPage.Fact
+
+    struct Order: Encodable, Sendable, Equatable {
+        let title: String
+        let amountText: String
+        let state: String
+        let payee: String
+        /// The URL of the file for 1С while the order waits and the payer's details are entered.
+        let file: String?
+        let marking: String?
+        let cancelling: String?
+    }
+
+    static let template: String = "provider/show"
+    let title: String
+    let section: String = "settlement"
+    let back: String
+    let left: Money
+    let facts: [Fact]
+    let saved: String?
+    let alarm: String?
+    let excess: String?
+    /// The URL of the form for the payer's details while they are missing.
+    let details: String?
+    let id: UUID
+    /// The URL of the form for a new order; nil while nothing is left to pay.
+    let ordering: String?
+    let fields: [Field]
+    let isOrderOpen: Bool
+    let orders: [Order]
+}
+
+extension ProviderPage {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school: UUID = try visit.uuid("school")
+        let provider: UUID = try visit.uuid("payee")
+        let (debt, made, hasPayer, number) = try await database.read { tx in
+            try (
+                tx.providerDebt(provider, of: school), tx.providerOrders(to: provider, of: school),
+                tx.supplyParties(of: school)[.payer] != nil, tx.nextOrderNumber(of: school, on: visit.today)
+            )
+        }
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let inputs: ProviderForm.Ordering = ProviderForm.ordering
+        title = debt.name
+        back = Routes.address("/ledger/schools/{school}/providers", school)
+        left = debt.left
+        facts = [
+            Fact(name: visit.tr("Collected from families, less refunds"), value: visit.money(debt.earned)),
+            Fact(name: visit.tr("Paid to the organisation by the school"), value: visit.money(debt.paid)),
+            Fact(name: visit.tr("In orders that wait for the bank"), value: visit.money(debt.ordered)),
+            Fact(name: visit.tr("Left to transfer"), value: visit.money(max(debt.left, .zero))),
+        ]
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        alarm = form.errors["id"] ?? (debt.left > .zero ? nil : form.errors["amount"])
+        excess =
+            debt.left < .zero
+            ? visit.tr("After refunds the orders exceed the debt by %@. The next is less by that.", visit.money(-debt.left))
+            : nil
+        let payer: String = Routes.address(
+            "/ledger/schools/{school}/supplier/details", school, query: ["side": "payer"])
+        details = hasPayer ? nil : payer
+        id = form.token
+        let action: String = Routes.address("/ledger/schools/{school}/providers/{payee}/orders", school, provider)
+        ordering = debt.left > .zero ? action : nil
+        fields =
+            [form.field(inputs.amount, debt.left), form.field(inputs.number, number), form.field(inputs.day, visit.today)]
+            + inputs.payee.fields(form, made.first?.payee, isPayee: true)
+        isOrderOpen = errors != nil
+        orders = made.map { order in
+            let file: String = Routes.address(
+                "/ledger/schools/{school}/providers/{payee}/orders/{disbursement}/order.txt", school, provider, order.id)
+            let marking: String = Routes.address(
+                "/ledger/schools/{school}/providers/{payee}/orders/{disbursement}/payment", school, provider, order.id)
+            let cancelling: String = Routes.address(
+                "/ledger/schools/{school}/providers/{payee}/orders/{disbursement}/cancellation", school, provider,
+                order.id)
+            let standing: String = order.isPaid ? visit.tr("the bank has paid") : visit.tr("not paid yet")
+            return Order(
+                title: visit.tr("No. %@ of %@", "\(order.number)", order.day.dotted),
+                amountText: visit.money(order.amount),
+                state: order.isCancelled ? visit.tr("the order is cancelled") : standing,
+                payee: "\(order.payee.name), \(order.payee.account)", file: order.isWaiting && hasPayer ? file : nil,
+                marking: order.isWaiting ? marking : nil, cancelling: order.isCancelled ? nil : cancelling)
+        }
+    }
+}
