@@ -1,5 +1,5 @@
 -- The meals of the past as the tutor would have confirmed them, each at its own hour. Ledger's own function decides every charge;
--- Canteen gets the rows that its answer would have left. No event is published, so the families' feeds begin with the played day.
+-- Canteen gets the rows that its answer would have left, and Notifier the notices. No event is published, so no alert is sent.
 begin;
 set local search_path = ledger;
 set local jit = off;
@@ -122,8 +122,18 @@ from eaten e join charge k on k.id = e.charge_id and k.state = 'posted';
 insert into canteen.budget_part (movement_id, sale_id, school_id, person_id, category_id, day, meal, amount_kopecks, month)
 select p.movement_id, e.sale_id, p.school_id, e.person_id, p.category_id, p.day, p.meal, p.amount, p.month
 from eaten e join budget_part p on p.movement_id = e.charge_id;
+
+-- Home and letters count from these how long the money lasts, as Ledger does from its charges; neither looks back further than
+-- 30 days. A notice that was changed in 1970 is news for no letter.
+insert into notifier.notice (id, child_id, school_id, day, happened_at, kind, audience, topic, facts, version, changed_at)
+select pg_temp.derived(e.sale_id, 'notice'), e.person_id, e.school_id, e.day, e.at, 'purchase', 'family', 'meals',
+    jsonb_strip_nulls(jsonb_build_object(
+        'purchaseKind', 'collective', 'meal', e.meal, 'place', '', 'amount', k.amount - k.budget - k.subsidised, 'budget', nullif(k.budget, 0),
+        'items', jsonb_build_array(jsonb_build_object('name', e.title, 'quantity', 1, 'price', e.price, 'parts', e.parts)))),
+    1, 'epoch'
+from eaten e join charge k on k.id = e.charge_id and k.state = 'posted' where e.day > (now() at time zone :'zone')::date - 30;
 commit;
 
 set default_statistics_target = 10;
-analyze ledger.charge, ledger.transfer, ledger.entry, ledger.budget_part, canteen.sale, canteen.attempt, canteen.budget_part;
+analyze ledger.charge, ledger.transfer, ledger.entry, ledger.budget_part, canteen.sale, canteen.attempt, canteen.budget_part, notifier.notice;
 select count(*), count(*) filter (where budget_kopecks > 0) from canteen.sale
