@@ -99,7 +99,8 @@ import Web
             let cashier = try await counter.reader(canteen.cashier, sections: ["till", "meals"]).get("/canteen/meals")
             #expect(cashier.body.contains("<details class=\"fold\" data-printed open>"))
             let today = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/today")
-            #expect(today.body.contains("Обед</a>: Суп молочный") && !today.body.contains("Борщ"))
+            #expect(today.body.contains("В меню: Суп молочный") && !today.body.contains("Борщ"))
+            #expect(today.body.contains("Обед</a> <b>не заказан.</b>"))
         }
     }
 
