@@ -34,6 +34,11 @@ enum AlertPreset: String, Sendable, CaseIterable {
             let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) }
             let rung: [AlertKind] =
                 channels.contains(.push) ? kinds.filter { $0.isOn(by: .push) && !mailed.contains($0) } : []
+            guard !mailed.isEmpty else {
+                return rung.isEmpty
+                    ? Self.quiet.explanation(of: kinds, by: channels, visit)
+                    : visit.tr("At once on the telephone: %@.", names(rung))
+            }
             return visit.tr("At once: %@.", names(mailed))
                 + (rung.isEmpty ? "" : " " + visit.tr("On the telephone also: %@.", names(rung)))
         }

@@ -161,7 +161,11 @@ extension SubscriptionPage {
         of offered: [(about: UUID, kinds: [AlertKind])], by channels: [AlertChannel], _ choices: AlertChoices,
         _ visit: Visit
     ) -> [Preset] {
-        let kinds: [AlertKind] = offered.flatMap(\.kinds).withoutRepeats
+        // An invited adult has messages and announcements only if the family gave them.
+        let menu: Set<String> = visit.menuSections
+        let kinds: [AlertKind] = offered.flatMap(\.kinds).withoutRepeats.filter {
+            !AlertKind.ofOneself.contains($0) || menu.contains($0.rawValue)
+        }
         return AlertPreset.allCases.map { preset in
             func agrees(_ kind: AlertKind, about child: UUID) -> Bool {
                 channels.allSatisfy { channel in

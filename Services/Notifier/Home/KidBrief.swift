@@ -89,7 +89,7 @@ extension KidBrief {
         }
         marks = day.notices.reversed().compactMap(\.mark).map { mark in
             // The result of a period must not pass for a lesson's mark.
-            let period = (mark.lessonNumber == nil ? mark.work : nil).map { ", \($0)" } ?? ""
+            let period = (mark.lessonNumber == nil ? mark.work : nil).map { ", \(words.format.term($0))" } ?? ""
             return Mark(
                 shown: mark.value, subject: words.subjectInSentence(mark.subject) + period, isTwo: MarkValue.hasFailing(mark.value),
                 hasComment: mark.comment != nil, address: diary + "#today")

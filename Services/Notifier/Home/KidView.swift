@@ -259,8 +259,10 @@ extension HomePage {
             WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
             + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
+        let failed: [WaitsForReader] = WaitsForReader.failedPeriods(
+            read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
         let waits =
-            WaitsForReader.all(of: zip(days, kids), low: read.low, read.unreached.address, words, visit)
+            WaitsForReader.all(of: zip(days, kids), failed: failed, low: read.low, read.unreached.address, words, visit)
             + papers + read.unreached.linesOfDevices(visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),

@@ -9,12 +9,13 @@ extension KidView {
 }
 
 extension WaitsForReader {
-    /// Returns a family's pending items, most urgent first: a missing child, too little money, an unexplained absence.
+    /// Returns a family's pending items, most urgent first: a missing child, a failed period, too little money, an
+    /// unexplained absence.
     ///
     /// - Parameter low: the guardians' balance threshold for each account that has lately fallen below it.
     static func all(
-        of children: some Sequence<(ChildDay, KidView)>, low: [UUID: Money], _ stopped: ReturnedAddresses.Stopped?, _ words: Words,
-        _ visit: Visit
+        of children: some Sequence<(ChildDay, KidView)>, failed: [WaitsForReader], low: [UUID: Money],
+        _ stopped: ReturnedAddresses.Stopped?, _ words: Words, _ visit: Visit
     ) -> [WaitsForReader] {
         let kids = Array(children)
         let missed = kids.compactMap { day, kid -> WaitsForReader? in
@@ -27,8 +28,9 @@ extension WaitsForReader {
         let silent = stopped.map {
             WaitsForReader(text: $0.words(visit), action: words.tr("Look what to do"), address: "/notifier/letters")
         }
-        return missed + kids.compactMap { money($0, $1, below: low[$0.child.id], words) } + kids.compactMap { unexplained($0, $1, words) }
-            + [silent].compactMap(\.self)
+        let poor: [WaitsForReader] = kids.compactMap { money($0, $1, below: low[$0.child.id], words) }
+        let absent: [WaitsForReader] = kids.compactMap { unexplained($0, $1, words) }
+        return missed + failed + poor + absent + [silent].compactMap(\.self)
     }
 
     private static func money(_ day: ChildDay, _ kid: KidView, below: Money?, _ words: Words) -> WaitsForReader? {

@@ -142,7 +142,7 @@ struct Notice: Sendable, Equatable {
     // The next three write their kind out, for a plan that is kept can use a partial index only so.
 
     /// The notices of one day; the sum below which each child's account was last said to have fallen since another; and, the oldest
-    /// first, those of contracts, ending documents and periods at risk that wait for the family on that day.
+    /// first, those of contracts, ending documents and periods at risk or failed that wait for the family on that day.
     ///
     /// - Parameter looksBack: whether `earlier` gets the remarks of the three days before, which reach over a weekend, and the lessons
     ///   of the six days before that were missed without a reason or a note.
@@ -167,7 +167,8 @@ struct Notice: Sendable, Equatable {
             union all
             \(theirs) and day between \(since) and \(day - 1) and \(StoredFacts.isEndingDocument)
             union all
-            \(theirs) and day between \(day - 6) and \(day - 1) and kind = 'termRisk'
+            \(theirs) and day between \(day - 6) and \(day - 1)
+                and (kind = 'termRisk' or kind = 'mark' and \(StoredFacts.lessonNumber) is null)
             \(looksBack ? earlier : "")
             order by happened_at desc, id
             """, in: transaction
@@ -182,6 +183,7 @@ struct Notice: Sendable, Equatable {
             case .enrolment(.prolonged, _, let until?): until >= day
             case .documentEnds(_, let lastDay): lastDay >= day
             case .termRisk(let risk): risk.lastDay >= day
+            case .mark: notice.failedPeriod != nil
             default: false
             }
         }

@@ -22,6 +22,12 @@ struct TermRisk: Sendable, Equatable {
 
 extension Notice {
     var termRisk: TermRisk? { if case .termRisk(let risk) = facts { risk } else { nil } }
+
+    /// The result of a period, if it is «2» or «н/а».
+    var failedPeriod: Mark? {
+        guard let mark, mark.lessonNumber == nil else { return nil }
+        return MarkValue.hasFailing(mark.value) || mark.value == "н/а" ? mark : nil
+    }
 }
 
 extension Words {

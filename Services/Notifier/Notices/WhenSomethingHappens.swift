@@ -169,14 +169,16 @@ enum WhenSomethingHappens {
 
     /// Money that came back for a mistaken charge (AC-12) comes in as a top-up does; its words say what it was.
     static func notice(of refund: RefundPosted, day: Day, version: Int64) -> Notice {
-        // What goes back to the budget is no money of the family's.
+        // What goes back to the budget or to subsidies is no money of the family's.
         let toBudget = refund.budget?.map(\.amount).filter { $0 > .zero && $0 <= .mostWritten }.total ?? .zero
-        let isBudgets = toBudget > .zero && toBudget >= refund.amount
+        let toSubsidies: Money = refund.subsidised.flatMap { $0 > .zero && $0 <= .mostWritten ? $0 : nil } ?? .zero
+        let toOthers: Money = toBudget + toSubsidies
+        let isOthers: Bool = toOthers > .zero && toOthers >= refund.amount
         return Notice(
             id: .derived(from: refund.refundID, "notice"), childID: refund.personID, schoolID: refund.account.schoolID, day: day,
             at: refund.postedAt, audience: .guardians, topic: .money,
-            facts: .refund(amount: isBudgets ? .zero : refund.amount - toBudget, goods: refund.what), version: version, isEnded: isBudgets,
-            isOld: isBudgets)
+            facts: .refund(amount: isOthers ? .zero : refund.amount - toOthers, goods: refund.what), version: version,
+            isEnded: isOthers, isOld: isOthers)
     }
 
     /// Both children of a family transfer are told of it, each without the other's name: who sees one need not see the other.

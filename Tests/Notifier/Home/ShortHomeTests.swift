@@ -93,7 +93,22 @@ import Web
         try await tell(.mark(result), daysAgo: 0, of: school.masha, topic: .diary, to: .family)
         let home = try await page(school.mother)
         let marks = home.matches(of: /class="mark"[^>]*>(\d)<\/a>\s*<span>([^<]*)</).map { "\($0.1) \($0.2)" }
-        #expect(marks.sorted() == ["4 алгебра", "5 ИЗО, 2 четверть"])
+        #expect(marks.sorted() == ["4 алгебра", "5 ИЗО, 2-я четверть"])
+        #expect(!home.contains("Написать учителю"))
+    }
+
+    @Test("a failed period waits for the parents for a week, in one line") func failedPeriod() async throws {
+        try await school.open()
+        let results: [(subject: String, value: String, daysAgo: Int)] = [("Алгебра", "2", 0), ("ИЗО", "н/а", 6)]
+        for one in results {
+            let result = Notice.Mark(subject: one.subject, value: one.value, work: "2 четверть")
+            try await tell(.mark(result), daysAgo: one.daysAgo, of: school.masha, topic: .diary, to: .family)
+        }
+        let old = Notice.Mark(subject: "Алгебра", value: "2", work: "2 четверть")
+        try await tell(.mark(old), daysAgo: 7, of: school.egor, topic: .diary, to: .family)
+        let home = try await page(school.mother)
+        #expect(home.contains("Маша</b>: «2» и «н/а» за 2-ю четверть") && !home.contains("Егор</b>: «2»"))
+        #expect(try await !page(school.aunt).contains("«н/а»"))
     }
 
     @Test("under the balance stand the school days that it lasts, by meals and buffet") func purse() async throws {
@@ -139,7 +154,8 @@ import Web
         }
         #expect(home.ranges(of: "data-live=").count == 2)
         let own = try await page(school.masha)
-        #expect(own.contains("<span>на понедельник") && own.contains("<summary>Весь день</summary>"))
+        #expect(own.contains(">Понедельник</h2>") && own.contains("№ 231"))
+        #expect(own.contains("<summary>Весь день</summary>"))
         let aunt = try await page(school.aunt)
         #expect(!aunt.contains("Задано") && !aunt.contains("№ 231") && aunt.contains("/blocked-cards"))
     }

@@ -22,14 +22,14 @@ import Web
         #expect(words.time(of: lunch(hoursAfterMidnight: 12.5, till: "Касса 1")) == "12:30")
     }
 
-    @Test("AC-08: costs the family what the budget did not pay, and a refund to the budget is no news") func budget() {
+    @Test("AC-08: costs the family what budget and subsidies did not pay, and a refund to the budget is no news") func budget() {
         let sale = SaleCompleted.example
         let notice = WhenSomethingHappens.notice(of: sale, version: 1)
         let words = Words(catalogue: Catalogue(), language: .english, zone: .moscow)
         #expect(
-            notice.listedAmount == Money(kopecks: 8_450) && words.line(notice, isWoman: true, showsMoney: true).contains("budget paid 20"))
+            notice.listedAmount == Money(kopecks: 7_450) && words.line(notice, isWoman: true, showsMoney: true).contains("budget paid 20"))
         let refund = RefundPosted.example
-        #expect(WhenSomethingHappens.notice(of: refund, day: day, version: 1).listedAmount == Money(kopecks: 2_500))
+        #expect(WhenSomethingHappens.notice(of: refund, day: day, version: 1).listedAmount == Money(kopecks: 1_500))
         let budgets = RefundPosted(
             refundID: .v7(), chargeID: .v7(), saleID: .v7(), personID: .v7(), amount: Money(kopecks: 2_000), kind: .collective,
             what: "Обед",
