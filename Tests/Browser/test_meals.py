@@ -82,7 +82,7 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
     pupils = int(lunches.inner_text())
     assert pupils > 5
     early, late = school_class.mothers
-    is_ill(early, re.compile("Питание отменено, .* остаются на счёте"))
+    is_ill(early, re.compile("Питание отменено, .* не спишутся"))
     # The kitchen's page follows by itself.
     expect(lunches).to_have_text(str(pupils - 1))
     closing("00:00")

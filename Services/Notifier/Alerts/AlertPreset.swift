@@ -27,9 +27,13 @@ enum AlertPreset: String, Sendable, CaseIterable {
         func names(_ kinds: [AlertKind]) -> String {
             kinds.map { visit.name(of: $0).lowercased() }.joined(separator: "; ")
         }
+        let calendar: String = visit.tr(
+            "Bells and holidays are told on their eve from 17:00; by e-mail in the evening letter, if it is still to come."
+        )
+        let exception: String = kinds.contains(.lessons) ? " " + calendar : ""
         switch self {
         case .quiet: return visit.tr("No notifications. The evening letter and the cabinet stay as they are.")
-        case .everything: return visit.tr("A notification of every event: there may be many in a day.")
+        case .everything: return visit.tr("A notification of every event: there may be many in a day.") + exception
         case .important:
             let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) }
             let rung: [AlertKind] =
@@ -40,7 +44,7 @@ enum AlertPreset: String, Sendable, CaseIterable {
                     : visit.tr("At once on the telephone: %@.", names(rung))
             }
             return visit.tr("At once: %@.", names(mailed))
-                + (rung.isEmpty ? "" : " " + visit.tr("On the telephone also: %@.", names(rung)))
+                + (rung.isEmpty ? "" : " " + visit.tr("On the telephone also: %@.", names(rung))) + exception
         }
     }
 }

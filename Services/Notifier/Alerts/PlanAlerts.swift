@@ -22,7 +22,7 @@ enum PlanAlerts {
         /// Whether the alert skips the gathering delay, as a phone alert of a child's entry or exit does.
         var isAtOnce: Bool { channel != .email && kind.isImmediate }
 
-        var isHeld: Bool { kind == .marks }
+        var isHeld: Bool { kind == .marks || notice.kind == .termRisk }
 
         var wait: TimeInterval { isAtOnce ? 0 : isHeld ? markHold : gathering }
     }

@@ -7,6 +7,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     /// What organisations of supplementary education do with the child's certificate (BY-20).
     case contracts
     /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays and the first day back.
+    /// A period at risk is among them, because it is read with the diary and cannot wait as a mark can.
     case lessons
     /// These concern the reader himself and no child of his.
     case messages, announcements
@@ -19,8 +20,8 @@ enum AlertKind: String, Sendable, CaseIterable {
         switch notice {
         case .entered, .left: self = .passages
         case .absence, .late: self = .absences
-        case .lesson, .unusualDay: self = .lessons
-        case .mark, .termRisk: self = .marks
+        case .lesson, .unusualDay, .termRisk: self = .lessons
+        case .mark: self = .marks
         case .remark, .comment: self = .remarks
         case .purchase, .refusal, .answer: self = .meals
         case .lowBalance, .topUp, .service, .movement: self = .money

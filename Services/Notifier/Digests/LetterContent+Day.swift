@@ -54,7 +54,10 @@ extension LetterContent.Kid {
         lead = LetterContent.Lead(
             report.weight.isRoutine ? Self.routine(of: story, report, words) : Array(report.headlines.prefix(3)),
             weight: report.weight, isAlone: isAlone)
-        let spent: String? = Spending(changed, namesGoods: true, words).text
+        cancelled = story.comes.changes.filter { $0.kind == .cancelled }.map {
+            words.tr("Lesson %@ on %@ is cancelled: %@", $0.number, words.format.date($0.day), $0.subject)
+        }
+        let spent: String? = Spending(changed, beside: report, namesGoods: true, words).text
         let isOfToday: Bool = report.matters.allSatisfy { $0.weight != .payment || $0.notices.last?.day == today }
         told = LetterContent.Told(
             actions: report.actions(words), unusual: report.lines(today: today, words) { $0.rank == .unusual },

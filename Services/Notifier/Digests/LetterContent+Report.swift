@@ -75,7 +75,8 @@ extension LetterContent.Line {
             details = [subject, date, words.tr("the child does not see it")]
         case .comment(let subject, let text):
             line = "«\(text)»"
-            details = [subject.map { words.tr("%@, the teacher writes", $0) } ?? words.tr("A teacher writes"), date]
+            let source: String? = subject.map { words.tr("%@, the teacher writes", $0) }
+            details = [source ?? words.tr("a teacher's comment").asSentence, date]
         default: break
         }
         let detail: String = details.compactMap(\.self).joined(separator: "; ")
@@ -86,7 +87,7 @@ extension LetterContent.Line {
             time: matter.weight.isRoutine ? matter.only.flatMap(words.time) : nil, line: line,
             value: matter.value ?? "",
             note: quote, tone: isAlarm ? .alarm : isTopUp ? .good : .plain, detail: detail.isEmpty ? nil : detail,
-            link: matter.link.map(LetterWeek.Link.init))
+            link: matter.link.map(LetterWeek.Link.init), isOfCalendar: matter.weight == .calendar ? true : nil)
     }
 }
 
@@ -97,9 +98,11 @@ extension LetterWeek.Link {
 extension ChildReport {
     /// What the reader must answer or do, each to follow the child's name and a colon.
     func actions(_ words: Words) -> [LetterWeek.Action] {
-        matters(of: .asked).map {
-            LetterWeek.Action(
-                text: words.subjectInSentence($0.text), note: $0.note, link: $0.link.map(LetterWeek.Link.init))
+        matters(of: .asked).map { matter in
+            // A risk's line has a colon of its own.
+            let text: String = matter.weight == .failingTerm ? matter.headline ?? matter.text : matter.text
+            return LetterWeek.Action(
+                text: words.subjectInSentence(text), note: matter.note, link: matter.link.map(LetterWeek.Link.init))
         }
     }
 

@@ -20,6 +20,8 @@ struct LetterContent: Sendable, Codable {
         /// In small letters below the line; `note` is what a teacher wrote.
         var detail: String?
         var link: LetterWeek.Link?
+        /// Whether it tells of bells or holidays, which children may have in common.
+        var isOfCalendar: Bool?
     }
 
     /// Lines that belong together, with what they are: «Marks».
@@ -38,6 +40,7 @@ struct LetterContent: Sendable, Codable {
         var others: [Line] = []
         /// Meals, purchases and top-ups in a sentence.
         var spent: String?
+        var repeats: LetterWeek.Repeats?
     }
 
     struct Kid: Sendable, Codable {
@@ -59,7 +62,7 @@ struct LetterContent: Sendable, Codable {
         let files: [File]?
         /// The homework subject by subject; nil in weekly letters, and in those from before it was kept.
         var tasks: [LetterWeek.Item]?
-        /// The next school day's cancelled lessons, in letters stored without `told`.
+        /// The next school day's cancelled lessons, for programs; shown in letters stored without `told`.
         var cancelled: [String]?
         /// The picture of a daily letter.
         var line: LetterLine?
@@ -203,6 +206,6 @@ extension LetterContent.Kid {
         lead = LetterContent.Lead(worded.clauses, weight: report.weight, isAlone: isAlone)
         told = LetterContent.Told(
             actions: week.actions, unusual: report.lines(today: day, words) { $0.rank == .unusual },
-            coming: report.lines(today: day, words) { $0.rank == .coming })
+            coming: report.lines(today: day, words) { $0.rank == .coming }, repeats: worded.repeats)
     }
 }

@@ -20,6 +20,9 @@ struct LetterSheet: Encodable, Sendable {
     struct Group: Encodable, Sendable {
         let title: String
         let lines: [Line]
+        /// These two have their titles in the template.
+        var isOfMarks = false
+        var isOfOthers = false
     }
 
     /// A child in the daily letter.
@@ -28,6 +31,8 @@ struct LetterSheet: Encodable, Sendable {
         let purse: LetterWeek.Purse?
         let groups: [Group]
         let cancelled: [String]
+        /// Empty where the report tells of them.
+        let shownCancelled: [String]
         let homeworkTitle: String?
         let tasks: [LetterWeek.Item]
         let topics: [LetterWeek.Item]
@@ -48,6 +53,8 @@ struct LetterSheet: Encodable, Sendable {
         let coming: [Line]
         let daily: DayPart?
         let weekly: LetterWeek?
+        /// `weekly` without what stands in the lines above it.
+        let shownWeek: LetterWeek?
         let picture: [Column]
         /// Nil for a reader without the diary.
         let diaryPath: String?
@@ -80,6 +87,8 @@ struct LetterSheet: Encodable, Sendable {
     let summaries: [Lead]
     /// What waits for the reader.
     let actions: [Lead]
+    /// The bells and holidays that all children have in common; their own parts leave those out.
+    let calendar: [Line]
     let kids: [Kid]
     let staff: [Line]
     /// The announcements, shown above the children's parts because they concern the whole family.
@@ -110,7 +119,12 @@ struct LetterSheet: Encodable, Sendable {
         actions += (content.actions ?? []).map { Lead(childName: nil, accent: "", text: $0.text, note: $0.note, link: $0.link) }
         if let first = actions.firstIndex(where: { $0.link != nil }) { actions[first].isFirst = true }
         self.actions = actions
-        kids = content.kids.map(Kid.init)
+        let common: [LetterContent.Line] = (content.kids.dropFirst().first?.told?.coming ?? []).filter { line in
+            line.isOfCalendar == true
+                && content.kids.allSatisfy { $0.told?.coming.contains { $0.line == line.line } == true }
+        }
+        calendar = common.map(Line.init)
+        kids = content.kids.map { Kid($0, without: common.map(\.line)) }
         staff = content.staff.map(Line.init)
         announced = (content.announced ?? []).map {
             Announced(title: $0.title, time: $0.time, lines: $0.text.textLines, path: $0.path, asksConfirmation: $0.asksConfirmation)
@@ -121,10 +135,11 @@ struct LetterSheet: Encodable, Sendable {
 }
 
 extension LetterSheet.Kid {
-    fileprivate init(_ kid: LetterContent.Kid) {
-        (childName, className, status, accent, weekly) = (kid.childName, kid.className, kid.status, kid.accent.rawValue, kid.week)
+    fileprivate init(_ kid: LetterContent.Kid, without common: [String]) {
+        (childName, className, status, accent, shownWeek) = (kid.childName, kid.className, kid.status, kid.accent.rawValue, kid.week)
+        weekly = kid.week?.with(kid.told?.repeats)
         unusual = (kid.told?.unusual ?? []).map(LetterSheet.Line.init)
-        coming = (kid.told?.coming ?? []).map(LetterSheet.Line.init)
+        coming = (kid.told?.coming ?? []).filter { !common.contains($0.line) }.map(LetterSheet.Line.init)
         daily = kid.week == nil ? LetterSheet.DayPart(kid) : nil
         picture = (kid.week?.columns ?? []).map { column in
             let looks = column.bars.map { ["there", "club"].contains($0) ? "z-\($0)-\(kid.accent.rawValue)" : "z-\($0)" }
@@ -142,13 +157,19 @@ extension LetterSheet.DayPart {
             balance: kid.balance, isAlarm: kid.isAlarm, outlook: kid.balanceNote.isEmpty ? nil : kid.balanceNote,
             spent: spent, topUpPath: kid.isAlarm ? KidView.topUpPath(of: kid.childID) : nil)
         purse = kid.balance == nil && spent == nil ? nil : account
-        let shown: [LetterContent.Group] =
-            kid.told.map { [.init(title: "", lines: $0.marks + $0.others)] } ?? kid.groups
-        groups = shown.filter { !$0.lines.isEmpty }.map {
-            LetterSheet.Group(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init))
+        let stored: [LetterSheet.Group] = kid.groups.map {
+            .init(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init))
         }
+        let shown: [LetterSheet.Group]? = kid.told.map { told in
+            [
+                LetterSheet.Group(title: "", lines: told.marks.map(LetterSheet.Line.init), isOfMarks: true),
+                LetterSheet.Group(title: "", lines: told.others.map(LetterSheet.Line.init), isOfOthers: true),
+            ]
+        }
+        groups = (shown ?? stored).filter { !$0.lines.isEmpty }
         topics = kid.told?.topics ?? []
         cancelled = kid.cancelled ?? []
+        shownCancelled = kid.told == nil ? cancelled : []
         homeworkTitle = kid.homeworkTitle
         tasks = kid.tasks ?? [LetterWeek.Item(text: kid.homework, files: kid.files ?? [])]
     }

@@ -79,6 +79,14 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let topUpPath: String?
     }
 
+    /// The sections whole, for programs: with what a letter shows only once, in the report above them.
+    struct Repeats: Sendable, Codable, Equatable {
+        let results: [Item]
+        let quotes: [Quote]
+        let ahead: [Dated]
+        let others: [Dated]
+    }
+
     /// The week in a sentence; it follows the child's name and a colon, so that no name is declined.
     let summary: String?
     let actions: [Action]
@@ -87,16 +95,26 @@ struct LetterWeek: Sendable, Codable, Equatable {
     /// Above the averages: «средний балл, 2-я четверть».
     let averageTitle: String?
     let subjects: [Subject]
-    /// Marks of periods and years, in letters stored without a report.
-    let results: [Item]
+    /// Marks of periods and years.
+    var results: [Item]
     /// The week's lesson topics of the subjects without a mark.
     let topics: [Item]
     let missed: [Dated]
-    let quotes: [Quote]
+    var quotes: [Quote]
     /// Whether to state that there were no remarks; only for a recipient who may see remarks.
     let hasNoRemarks: Bool
-    let ahead: [Dated]
+    var ahead: [Dated]
     /// Whatever else happened.
-    let others: [Dated]
+    var others: [Dated]
     let purse: Purse?
+
+    func with(_ repeats: Repeats?) -> LetterWeek {
+        guard let repeats else { return self }
+        var whole: LetterWeek = self
+        whole.results = repeats.results
+        whole.quotes = repeats.quotes
+        whole.ahead = repeats.ahead
+        whole.others = repeats.others
+        return whole
+    }
 }

@@ -9,13 +9,16 @@ struct Spending {
     /// Nil without any.
     let text: String?
 
-    /// - Parameter namesGoods: whether to say what was bought at the buffet.
-    init(_ notices: [Notice], namesGoods: Bool, _ words: Words) {
+    /// - Parameters:
+    ///   - report: a service that has a line there is not named again.
+    ///   - namesGoods: whether to say what was bought at the buffet.
+    init(_ notices: [Notice], beside report: ChildReport, namesGoods: Bool, _ words: Words) {
+        let told: [Notice] = report.matters.filter { !$0.weight.isRoutine }.flatMap(\.notices)
         let format: Format = words.format
         var meals: [String: Int] = [:]
         var ofClass: [Money] = []
         var buffet: [Notice.Bill] = []
-        var services: [(title: String, amount: Money)] = []
+        var services: [(title: String?, amount: Money)] = []
         var topUps: [Money] = []
         for notice in notices where !notice.isEnded {
             switch notice.facts {
@@ -23,7 +26,8 @@ struct Spending {
                 meals[meal.flatMap { Self.meals.contains($0) ? $0 : nil } ?? "", default: 0] += 1
                 ofClass.append(bill.amount)
             case .purchase(let bill, _, _): buffet.append(bill)
-            case .service(.charged(let amount), let title): services.append((title, amount))
+            case .service(.charged(let amount), let title):
+                services.append((told.contains(notice) ? nil : title, amount))
             case .topUp(let amount, _): topUps.append(amount)
             default: break
             }
@@ -41,8 +45,9 @@ struct Spending {
             parts.append(words.tr("the buffet for %@", format.money(buffet.map(\.amount).total)) + named)
         }
         if !services.isEmpty {
-            let titles: String = services.map(\.title).withoutRepeats.joined(separator: "; ")
-            parts.append(words.tr("paid services for %@", format.money(services.map(\.amount).total)) + " (\(titles))")
+            let titles: String = services.compactMap(\.title).withoutRepeats.joined(separator: "; ")
+            let sum: String = words.tr("paid services for %@", format.money(services.map(\.amount).total))
+            parts.append(titles.isEmpty ? sum : "\(sum) (\(titles))")
         }
         if !topUps.isEmpty { parts.append(words.tr("topped up by %@", format.money(topUps.total))) }
         text = parts.isEmpty ? nil : parts.joined(separator: ", ")

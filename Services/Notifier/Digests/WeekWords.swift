@@ -22,9 +22,20 @@ struct WeekWords {
         LetterWeek(
             summary: clauses.joined(separator: "; "), actions: report.actions(words), columns: columns, legend: legend,
             averageTitle: averageTitle, subjects: week.subjects.map(subject), results: [], topics: topics,
-            missed: missed, quotes: quotes,
-            hasNoRemarks: week.sharing.remarks && !notices.contains { $0.kind == .remark }, ahead: ahead,
-            others: others, purse: purse)
+            missed: missed, quotes: quotes(of: [.mark]),
+            hasNoRemarks: week.sharing.remarks && !notices.contains { $0.kind == .remark },
+            ahead: ahead(isWhole: false), others: others(isWhole: false), purse: purse)
+    }
+
+    var repeats: LetterWeek.Repeats {
+        let results: [LetterWeek.Item] = notices.compactMap { notice in
+            guard let mark = notice.mark, mark.lessonNumber == nil else { return nil }
+            let line: String = words.line(notice, isWoman: week.isWoman, showsMoney: true)
+            return LetterWeek.Item(label: line, text: mark.value, isAlarm: MarkValue.hasFailing(mark.value))
+        }
+        return LetterWeek.Repeats(
+            results: results, quotes: quotes(of: [.remark, .comment, .mark]), ahead: ahead(isWhole: true),
+            others: others(isWhole: true))
     }
 
     // MARK: - At a glance
@@ -58,7 +69,10 @@ struct WeekWords {
         ].compactMap(\.self)
         var clauses: [String] = foremost.compactMap(\.headline)
         if clauses.isEmpty, report.weight == .lateness { clauses += report.headlines.prefix(1) }
-        if let marks = report.marksInShort { clauses.append(marks) }
+        if let marks = report.marksInShort {
+            let before: Int = foremost.count { $0.weight < .failingMarks }
+            clauses.insert(marks, at: report.weightOfMarks == .mark ? clauses.count : before)
+        }
         if !movement.isEmpty { clauses.append(words.tr("the average %@", words.list(movement))) }
         if count(.missed) > 0 {
             clauses.append(words.trn(count(.missed), "%d lesson missed", "%d lessons missed"))
@@ -190,33 +204,47 @@ struct WeekWords {
         return LetterWeek.Item(label: entry.subject, text: text, isStrong: true)
     }
 
-    /// What teachers wrote to marks; their remarks and comments stand above, with what is unusual.
-    private var quotes: [LetterWeek.Quote] {
-        notices.compactMap { notice in
-            guard let mark = notice.mark, let comment = mark.comment else { return nil }
+    /// What teachers wrote, kind by kind.
+    private func quotes(of kinds: [Notice.Kind]) -> [LetterWeek.Quote] {
+        kinds.flatMap { kind in notices.filter { $0.kind == kind } }.compactMap { notice in
             let day: String = week.week.contains(notice.day) ? format.weekday(notice.day) : format.date(notice.day)
-            let source: [String] = [mark.subject, words.tr("on the mark %@", mark.value), day]
-            return LetterWeek.Quote(text: comment, source: source.joined(separator: ", "), isRemark: false)
+            func quote(_ text: String, _ source: String?...) -> LetterWeek.Quote {
+                let named: String = (source + [day]).compactMap(\.self).joined(separator: ", ")
+                return LetterWeek.Quote(text: text, source: named, isRemark: notice.kind == .remark)
+            }
+            switch notice.facts {
+            case .remark(let subject, let text): return quote(text, subject)
+            case .comment(let subject, let text): return quote(text, subject)
+            case .mark(let mark):
+                return mark.comment.map { quote($0, mark.subject, words.tr("on the mark %@", mark.value)) }
+            default: return nil
+            }
         }
     }
 
-    /// The homework of the days ahead.
-    private var ahead: [LetterWeek.Dated] {
-        byDay(week.coming.filter { !$0.isWork }, \.day) { own in
-            own.map { one in
-                LetterWeek.Item(
-                    label: one.subject, text: one.text,
-                    files: one.files.map { LetterContent.File($0.file, of: $0.task, for: week.child.id) })
-            }.withoutRepeats
+    /// The homework of the days ahead; when whole, with their cancelled lessons and class tests.
+    private func ahead(isWhole: Bool) -> [LetterWeek.Dated] {
+        let cancelled: [(day: Day, item: LetterWeek.Item)] = week.cancelled.map { day, lesson in
+            let text: String = words.tr("lesson %@ is cancelled", lesson.number)
+            return (day, LetterWeek.Item(label: lesson.subject, text: text, isAlarm: true))
         }
+        let set: [(day: Day, item: LetterWeek.Item)] = week.coming.filter { isWhole || !$0.isWork }.map { one in
+            let item = LetterWeek.Item(
+                label: one.isWork ? words.tr("%@, class test", one.subject) : one.subject, text: one.text,
+                isStrong: one.isWork,
+                files: one.files.map { LetterContent.File($0.file, of: $0.task, for: week.child.id) })
+            return (one.day, item)
+        }
+        return byDay(isWhole ? cancelled + set : set, \.day) { $0.map(\.item).withoutRepeats }
     }
 
     /// The matters that no other part tells of.
-    private var others: [LetterWeek.Dated] {
+    private func others(isWhole: Bool) -> [LetterWeek.Dated] {
         let rest: [(day: Day, text: String)] = report.matters.flatMap { matter -> [(day: Day, text: String)] in
             guard let last = matter.notices.last else { return [] }
             switch matter.weight {
             case .other: return [(last.day, matter.text + (matter.note.map { "; \($0)" } ?? ""))]
+            case .mismatch, .changedLesson, .canteen, .place: return isWhole ? [(last.day, matter.text)] : []
             case .payment:
                 return last.kind == .lowBalance || week.week.contains(last.day) ? [] : [(last.day, matter.text)]
             case .excusedAbsence:
@@ -232,7 +260,8 @@ struct WeekWords {
     // MARK: - Meals and money
 
     private var purse: LetterWeek.Purse? {
-        let spent: String? = Spending(notices.filter { week.week.contains($0.day) }, namesGoods: false, words).text
+        let ofWeek: [Notice] = notices.filter { week.week.contains($0.day) }
+        let spent: String? = Spending(ofWeek, beside: report, namesGoods: false, words).text
         guard week.account != nil || spent != nil else { return nil }
         let outlook = week.account.map { words.outlook(of: $0) }
         let notes = outlook?.notes.joined(separator: "; ") ?? ""

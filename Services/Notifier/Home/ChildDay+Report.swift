@@ -11,6 +11,12 @@ extension ChildDay {
             isRepresentative: sharing.tellsAbsence == true, notes: notes, taught: taught)
     }
 
+    /// When the lesson of a mark or an absence began, of several the first; nil for anything else.
+    func lessonTime(of matter: Matter) -> Date? {
+        let numbers: [Int] = matter.notices.compactMap { $0.mark?.lessonNumber ?? $0.attendance?.lessonNumber }
+        return lessons.first { !$0.isClub && numbers.contains($0.number) }.map { zone.date(day, $0.startsAt) }
+    }
+
     /// Whether the child was in a lesson; unknown to a reader without the topic of attendance, and until it begins.
     func attendance(of lesson: LessonSlot) -> LessonPresence {
         guard sharing.attendance, zone.date(day, lesson.startsAt) <= now else { return .unknown }

@@ -117,8 +117,10 @@ struct KidView: Encodable, Sendable {
 
         mealsPath = day.isToday && day.sharing.meals && !day.isExcused && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
         // Of equal weight, the newest stands first.
-        log = ChildReport(day.notices, day.background, words).matters.reversed().sorted { $0.weight < $1.weight }
-            .compactMap { Row($0, words) }
+        func moment(_ matter: Matter) -> Date { day.lessonTime(of: matter) ?? matter.notices.last?.at ?? day.now }
+        log = ChildReport(day.notices, day.background, words).matters.reversed()
+            .sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
+            .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
             : day.sharing.attendance && !day.isExcused && !day.lessons.isEmpty
@@ -146,14 +148,15 @@ struct KidView: Encodable, Sendable {
 
 extension KidView.Row {
     /// Nil for a matter without a notice.
-    fileprivate init?(_ matter: Matter, _ words: Words) {
+    fileprivate init?(_ matter: Matter, atLesson lesson: Date?, _ words: Words) {
         guard let last = matter.notices.last else { return nil }
         let mark: Notice.Mark? = matter.only?.mark
         let amount: Money? = matter.value == nil ? nil : matter.only?.listedAmount
         let isTopUp: Bool = matter.only?.kind == .topUp
         let details: [String] = [matter.note, matter.topic.map { words.tr("topic «%@»", $0) }].compactMap(\.self)
         self.init(
-            time: words.format.time(last.at), shownTime: words.time(of: last), line: matter.line,
+            time: words.format.time(lesson ?? last.at),
+            shownTime: lesson.map { words.format.time($0) } ?? words.time(of: last), line: matter.line,
             mark: mark.map { MarkValue.plain($0.value) }, shownMark: mark?.value, markNote: mark?.comment != nil,
             isTwo: mark.map { MarkValue.hasFailing($0.value) } == true,
             sum: amount.map { isTopUp ? words.format.signed($0) : words.format.money(-$0) }, isPlus: isTopUp,

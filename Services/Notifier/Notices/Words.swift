@@ -60,8 +60,8 @@ struct Words: Sendable {
         case .mealChangedByPupil(let name, let day, let isStanding, let isWanted):
             let days: String = tr(isStanding ? "every day from %@ on" : "on %@ only", format.date(day))
             return isWanted
-                ? tr(isWoman ? "Ordered %@ herself: %@" : "Ordered %@ himself: %@", meal(name), days)
-                : tr(isWoman ? "Cancelled %@ herself: %@" : "Cancelled %@ himself: %@", meal(name), days)
+                ? tr(isWoman ? "She ordered %@: %@" : "He ordered %@: %@", meal(name), days)
+                : tr(isWoman ? "She cancelled %@: %@" : "He cancelled %@: %@", meal(name), days)
         case .topUp(_, let way): return method(way)
         case .refund(_, let goods): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
         case .movement(let kind, let amount): return movement(kind, amount)
@@ -179,7 +179,7 @@ struct Words: Sendable {
         let sum: Money = saved.map(\.price).total
         let inTime: String =
             sum > .zero
-            ? tr("Meals cancelled, %@ stay on the account (%@)", format.money(sum), list(saved))
+            ? tr("Meals cancelled, %@ will not be charged (%@)", format.money(sum), list(saved))
             : tr("Meals cancelled (%@)", list(saved))
         return [
             saved.isEmpty ? nil : inTime,

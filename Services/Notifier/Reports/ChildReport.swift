@@ -44,7 +44,14 @@ struct ChildReport: Sendable {
     func matters(of rank: Matter.Rank) -> [Matter] { matters.filter { $0.weight.rank == rank } }
 
     /// The weight of what `headlines` begins with.
-    var weight: Matter.Weight { matters.first { $0.headline != nil }?.weight ?? .payment }
+    var weight: Matter.Weight {
+        min(matters.first { $0.headline != nil }?.weight ?? .payment, weightOfMarks == .mark ? .payment : .failingMarks)
+    }
+
+    /// Where all marks together stand among the headlines.
+    var weightOfMarks: Matter.Weight {
+        matters.count { $0.weight == .mark && $0.value.map(MarkValue.hasFailing) == true } > 1 ? .failingMarks : .mark
+    }
 
     /// What happened in a few words each, the weightiest first. All marks are one; routine counts only when alone.
     var headlines: [String] {
@@ -55,8 +62,18 @@ struct ChildReport: Sendable {
             return ([passage].compactMap(\.self) + told.filter { $0.weight == .payment }).compactMap(\.headline)
                 .withoutRepeats
         }
-        let marks: String? = marksInShort
-        return news.compactMap { $0.weight == .mark ? marks : $0.headline }.withoutRepeats
+        let others: [Matter] = news.filter { $0.weight != .mark }
+        var headlines: [String] = others.compactMap(\.headline)
+        if let marks = marksWithDays { headlines.insert(marks, at: others.count { $0.weight < weightOfMarks }) }
+        return headlines.withoutRepeats
+    }
+
+    /// A count of marks says its days, if they are several.
+    private var marksWithDays: String? {
+        let days: [Day] = matters.filter { $0.weight == .mark }.compactMap(\.only?.day)
+        guard let marks = marksInShort, days.count > 3, let first = days.min(), let last = days.max(), first < last
+        else { return marksInShort }
+        return words.tr("%@ over %@", marks, words.format.days(first, last))
     }
 
     /// Up to three marks with their subjects; more are counted.

@@ -10,11 +10,11 @@ extension Matter {
         Matter(weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual))
     }
 
-    /// What comes after a day: unusual days, which lead on their eve, and the next school day with its changes.
+    /// What comes after a day: unusual days, which lead when they are near, and the next school day with its changes.
     ///
     /// - Parameter notices: a change of which one of them tells is not told again.
     static func plans(_ comes: WhatComes, beside notices: [Notice], _ words: Words) -> [Matter] {
-        var plans: [Matter] = comes.unusual.map { calendar($0, leads: $0.eve == comes.today, words) }
+        var plans: [Matter] = comes.unusual.map { calendar($0, leads: $0.isNear(comes.today), words) }
         let told = Set(notices.filter { !$0.isEnded }.compactMap(\.lesson?.id))
         let untold = WhatComes(
             today: comes.today, nextDay: comes.nextDay, changes: comes.changes.filter { !told.contains($0.lessonID) },
@@ -52,6 +52,15 @@ extension Matter {
             lines.count > 1
             ? words.tr("the timetable of %@ has changed", words.format.date(day)) : words.subjectInSentence(first)
         return Matter(weight: .plannedChange, headline: headline, line: lines.joined(separator: ". "))
+    }
+}
+
+extension UnusualDay {
+    /// From its eve on, and holidays from three days before them.
+    fileprivate func isNear(_ today: Day) -> Bool {
+        guard today < day else { return false }
+        if case .holidays = self, day <= today + 3 { return true }
+        return eve <= today
     }
 }
 

@@ -11,14 +11,16 @@ struct Matter: Sendable, Equatable {
 
     /// The kinds of matter, the weightiest first.
     enum Weight: Int, Sendable, Comparable, CaseIterable {
-        case failingResult, unexplainedAbsence, lackOfMoney, answer, confirmation
-        case failingTerm, result, mismatch, remark, praise, changedLesson, lowMoney, canteen, place
-        case calendar, plannedChange, nextDay, work
+        case failingResult, unexplainedAbsence, lackOfMoney, answer, failingTerm, confirmation
+        case result, mismatch, remark
+        /// Of no matter: where the marks stand among the headlines when several of them are failing.
+        case failingMarks
+        case praise, calendar, changedLesson, plannedChange, lowMoney, canteen, place, nextDay, work
         case excusedAbsence, lateness, mark, other, passage, payment
 
         var rank: Rank {
-            if self <= .confirmation { return .asked }
-            return self <= .place ? .unusual : self <= .work ? .coming : .rest
+            if [.calendar, .plannedChange, .nextDay, .work].contains(self) { return .coming }
+            return self <= .confirmation ? .asked : self <= .place ? .unusual : .rest
         }
 
         /// Whether it happens every day, so that a letter sums it up instead of listing it.

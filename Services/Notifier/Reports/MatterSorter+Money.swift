@@ -68,7 +68,7 @@ extension MatterSorter {
         var one: Matter = matter(first)
         one.note = changes.count > 1 ? changes.dropFirst().map(line).joined(separator: ". ") : nil
         let path: String = Routes.address("/canteen/children/{child}/menu", background.childID)
-        one.link = Matter.Link(title: words.tr("To the meals"), path: path)
+        one.link = Matter.Link(title: words.tr("Open the meal orders"), path: path)
         one.notices = changes.sorted { $0.at < $1.at }
         return [one]
     }
@@ -89,7 +89,7 @@ extension MatterSorter {
             // Of equals, the one that names the programme.
             guard let main = notices.min(by: { order(of: $0) < order(of: $1) }) else { continue }
             var one: Matter = matter(main)
-            let asides: [String] = notices.filter { $0.id != main.id }.compactMap { aside($0) }
+            let asides: [String] = notices.filter { $0.id != main.id }.compactMap { aside($0, among: notices) }
             one.note = asides.isEmpty ? nil : asides.withoutRepeats.joined(separator: "; ")
             one.notices = notices.sorted { $0.at < $1.at }
             matters.append(one)
@@ -126,8 +126,12 @@ extension MatterSorter {
     }
 
     /// What a notice adds to the line of its programme; nil where that line has outdated it or says the same.
-    private func aside(_ notice: Notice) -> String? {
-        switch notice.facts {
+    private func aside(_ notice: Notice, among all: [Notice]) -> String? {
+        func isFamilysPart(_ amount: Money) -> Bool {
+            all.contains { if case .certificate(.reserved(_, _, amount)) = $0.facts { true } else { false } }
+        }
+        return switch notice.facts {
+        case .service(.charged(let amount), _) where isFamilysPart(amount): words.tr("your part is charged")
         case .shrinkingCertificate: nil
         case .prolongationReminder, .enrolment(.prolonged, _, _): nil
         case .certificate(.activated): words.tr("the certificate is activated")

@@ -28,7 +28,10 @@ extension MatterSorter {
     /// «„2“ за 2-ю четверть по 12 предметам».
     private func headline(ofResults marks: [Notice.Mark]) -> String {
         let values: String = words.list(marks.map { "«\($0.value)»" }.withoutRepeats)
-        let subjects: String = words.named(subjects: marks.map(\.subject))
+        let names: [String] = marks.map(\.subject).withoutRepeats.sorted()
+        let subjects: String =
+            (2...3).contains(names.count)
+            ? words.tr("the subjects %@", words.list(names.map { "«\($0)»" })) : words.named(subjects: names)
         let corrections: [String] = marks.count == 1 ? marks.compactMap(correction) : []
         return words.tr("%@ %@ in %@", values, words.forPeriod(marks.first?.work), subjects)
             + words.inBrackets(corrections.first)
@@ -61,9 +64,12 @@ extension MatterSorter {
             : words.tr("Ask the class teacher whether and when it can be retaken.")
         let which: String =
             marks.allSatisfy { $0.value == first.value } ? subjects(of: marks).asSentence : byValue(marks)
+        let isAllNamed: Bool =
+            marks.count == 1
+            || marks.count <= 3 && marks.allSatisfy { $0.value == first.value && $0.previousValue == nil }
         return Matter(
             weight: .failingResult, headline: headline, line: headline.asSentence,
-            note: marks.count == 1 ? follows : "\(which). \(follows)",
+            note: isAllNamed ? follows : "\(which). \(follows)",
             link: writeToTeacher(of: marks.count == 1 ? first.subject : ""), notices: notices)
     }
 

@@ -25,6 +25,7 @@ struct MatterSorter {
         matters += takeLackOfMoney()
         matters += takeChangedMeals()
         matters += takeProgrammes()
+        matters += take { $0.mark != nil }.sorted { $0.day < $1.day }.map(matter)
         return matters + take { _ in true }.map(matter) + withdrawn
     }
 
@@ -119,6 +120,7 @@ struct MatterSorter {
             return danger + words.inBrackets(risk.subject)
         case .unusualDay(let unusual): return words.headline(unusual)
         case .complaintAnswer: return words.tr("the canteen has answered")
+        case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
         case .documentEnds: return words.tr("the document for free meals ends")
         case .certificate(.splitWaits): return words.tr("the contract waits for your yes")
         default:

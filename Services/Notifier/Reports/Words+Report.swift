@@ -24,16 +24,23 @@ extension Words {
         subjects.count == 1 ? tr("the subject «%@»", subjects[0]) : trn(subjects.count, "%d subject", "%d subjects")
     }
 
-    /// «5 оценок, из них 2 пятёрки и 1 двойка»; «4 пятёрки» where there are no others.
+    /// «5 оценок (3 двойки и 2 пятёрки)», the failing ones first; «4 пятёрки» where there are no others.
     func tally(of marks: [String]) -> String {
-        let fives: Int = marks.count { MarkValue.plain($0) == "5" }
-        let twos: Int = marks.count { MarkValue.plain($0) == "2" }
-        let among: [String] = [
-            fives > 0 ? trn(fives, "%d five", "%d fives") : nil, twos > 0 ? trn(twos, "%d two", "%d twos") : nil,
-        ].compactMap(\.self)
+        let values: [String] = marks.map { MarkValue.plain($0) }
+        let order: [String] = values.contains("2") ? ["2", "3", "4", "5"] : ["5", "4", "3"]
+        let among: [String] = order.filter { values.contains($0) }.map { value in
+            let count: Int = values.count { $0 == value }
+            return switch value {
+            case "2": trn(count, "%d two", "%d twos")
+            case "3": trn(count, "%d three", "%d threes")
+            case "4": trn(count, "%d four", "%d fours")
+            default: trn(count, "%d five", "%d fives")
+            }
+        }
         let all: String = trn(marks.count, "%d mark", "%d marks")
         guard !among.isEmpty else { return all }
-        return fives + twos == marks.count ? list(among) : tr("%@, among them %@", all, list(among))
+        guard values.allSatisfy({ order.contains($0) }) else { return tr("%@, among them %@", all, list(among)) }
+        return among.count == 1 ? among[0] : "\(all) (\(list(among)))"
     }
 
     /// Whether a result's title names a quarter or the like, and not the year or an exam.
@@ -57,5 +64,10 @@ extension String {
     /// With a capital first letter.
     var asSentence: String { prefix(1).uppercased() + dropFirst() }
 
-    func shortened(to limit: Int) -> String { count > limit ? prefix(limit - 1) + "…" : self }
+    /// Cut between words, where it has several.
+    func shortened(to limit: Int) -> String {
+        guard count > limit else { return self }
+        let head: Substring = prefix(limit - 1)
+        return head[..<(head.lastIndex(of: " ") ?? head.endIndex)] + "…"
+    }
 }

@@ -142,7 +142,7 @@ import Web
         let both = try await letters(named: "eve")
         for letter in [both.daily, both.weekly] {
             #expect(letter.subject.unbound.hasPrefix("Егор, Маша: каникулы с 21 ноября"))
-            #expect(letter.text.unbound.contains("Впереди\n- Каникулы"))
+            #expect(letter.text.unbound.ranges(of: "Впереди\n- Каникулы").count == 1)
         }
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 1))
         #expect(!tuesday.subject.contains("аникул") && tuesday.text.contains("Впереди\n- Каникулы"))
@@ -176,6 +176,33 @@ import Web
         #expect(try await words.lineWithValue(corrected, isWoman: true) == "Алгебра; исправлено с 4 на 5")
     }
 
+    @Test("several failing marks, then holidays, outweigh the canteen; a count of marks says its days") func weights()
+        async throws
+    {
+        let marks: [Notice] = [(4, "2"), (1, "5"), (3, "2"), (2, "3")].map { day, value in
+            notice(.mark(.init(subject: "Алгебра", lessonNumber: 1, value: value)), on: day)
+        }
+        let holidays = UnusualDay.holidays(first: school.day + 1, last: school.day + 9, name: nil, eve: school.day, back: nil)
+        let others: [Notice] = [notice(.complaintAnswer(saleID: .v7(), items: [], text: "Да")), notice(.unusualDay(holidays))]
+        let report = ChildReport(alerts: others + marks, about: nil, try await words)
+        let headlines: [String] = [
+            "4 оценки (2 двойки, 1 тройка и 1 пятёрка) за 17–20 ноября", "каникулы с 21 ноября", "столовая ответила",
+        ]
+        #expect(report.headlines.map(\.unbound) == headlines && report.weight == .failingMarks)
+    }
+
+    @Test("programs find a period's marks and remarks in `weekly`, and the letter shows them once") func forPrograms()
+        async throws
+    {
+        try await week.tell(isImported: false)
+        let letter = try #require(try await week.letter(.weekly, to: school.mother))
+        let stored = try await school.database.rows("select content from digest", as: JSON<LetterContent>.self)
+        let sheet = LetterSheet(content: try #require(stored.first).value, language: .russian, site: "", unsubscribe: nil)
+        let weeks: [LetterWeek] = sheet.kids.compactMap(\.weekly)
+        #expect(weeks.flatMap(\.results).map(\.text) == ["5"] && weeks.flatMap(\.quotes).contains { $0.isRemark })
+        #expect(letter.forms.allSatisfy { $0.ranges(of: "Забыл сменную обувь").count == 1 })
+    }
+
     @Test("all that an enrolment brings is one line") func oneCause() async throws {
         let name: String = "Роботы"
         let facts: [Notice.Facts] = [
@@ -189,7 +216,7 @@ import Web
         #expect(report.matters.count == 1 && report.matters[0].notices.count == facts.count)
         #expect(
             report.matters[0].line.contains("«Роботы»")
-                && report.matters[0].note?.unbound.contains("списано 15 ₽") == true)
+                && report.matters[0].note?.unbound.ranges(of: "15 ₽").count == 1)
     }
 
     @Test("an announcement to confirm leads an ordinary day, and its time is called that of posting") func posted()
@@ -216,8 +243,8 @@ import Web
         let words: Words = try await words
         #expect(
             words.tally(of: ["5"]).unbound == "1 пятёрка"
-                && words.tally(of: ["5", "2", "2"]).unbound == "1 пятёрка и 2 двойки")
-        #expect(words.tally(of: ["5", "4"]).unbound == "2 оценки, из них 1 пятёрка")
+                && words.tally(of: ["5", "2", "2"]).unbound == "3 оценки (2 двойки и 1 пятёрка)")
+        #expect(words.tally(of: ["5", "4"]).unbound == "2 оценки (1 пятёрка и 1 четвёрка)")
         let periods: [String] = ["2 четверть", "Третья четверть", "1 полугодие", "II триместр", "год", "Экзамен"]
         let declined: [String] = [
             "за 2-ю четверть", "за третью четверть", "за 1-е полугодие", "за II триместр", "за год", "(экзамен)",

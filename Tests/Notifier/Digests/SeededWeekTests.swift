@@ -131,8 +131,10 @@ import Web
         ]
         if dice.chance(50) { notices.append(bought(.personal, kopecks: 1000 + dice.below(5000))) }
         for number in 1...(1 + dice.below(3)) {
-            let mark = Notice.Mark(
-                subject: WeekOfTests.subjects[number - 1], lessonNumber: number, value: "\(2 + dice.below(4))")
+            // One «2» a week at most: several would lead.
+            let drawn: Int = 2 + dice.below(4)
+            let value: Int = drawn == 2 && (day, number) != (0, 1) ? 5 : drawn
+            let mark = Notice.Mark(subject: WeekOfTests.subjects[number - 1], lessonNumber: number, value: "\(value)")
             notices.append(notice(.mark(mark), .diary, on: day, 8 + number))
         }
         return notices

@@ -113,7 +113,7 @@ import Web
         let monday: Day = friday + 3
         try await publish(monday, from: 14, minutes: 30)
         try await calendar(1, short: monday)
-        let text: String = "Понедельник, 23 ноября: уроки с 14:00 до 16:30 (Уроки по 30 минут)"
+        let text: String = "Понедельник, 23 ноября: уроки с 14:00 до 16:30 (уроки по 30 минут)"
         for moment in [at(friday, 12), at(monday, 16)] { #expect(try await home(school.aunt, at: moment).contains(text)) }
         #expect(try await !home(school.mother, at: at(monday, 17)).contains(text))
         #expect(try await told(at: at(monday - 1, 17)) == [text])
@@ -187,6 +187,7 @@ import Web
         }
         try await hear("Алгебра", 1)
         let first: [Date] = try await news()
+        #expect(AlertKind(Notice.Kind.termRisk)?.isOn(by: .email) == true)
         try await hear("Алгебра", 2, figure: 205)
         let page: String = try await home(school.mother, at: at(friday, 12))
         #expect(page.contains("алгебра — пока выходит «2» <small>средний балл 2,05; 2"))

@@ -16,6 +16,7 @@ struct TellOfUnusualDays: RepeatedWork {
     private struct School: Sendable {
         let id: UUID
         let zone: SchoolZone
+        /// Of its hours and its calendar together: a day off is in both, and they come in either order.
         let version: Int64
         let hasChangedBells: Bool
         let told: String?
@@ -35,10 +36,12 @@ struct TellOfUnusualDays: RepeatedWork {
             let day: Day = SchoolZone.moscow.day(of: now)
             return try tx.rows(
                 """
-                select school_id, version, exists (
+                select school_id, hours.version + coalesce((calendar.days ->> 'version')::bigint, 0), exists (
                     select from jsonb_array_elements(changed_bells) as bells
                     where (bells ->> 'day')::date between \(day - 1) and \(day + 2)), state
-                from school_hours left join unusual_days_told using (school_id) order by school_id
+                from school_hours as hours left join unusual_days_told using (school_id)
+                    left join \(Directory.calendars) calendar using (school_id)
+                order by school_id
                 """, as: UUID.self, Int64.self, Bool.self, String?.self
             ).compactMap { id, version, hasBells, told in
                 zones[id].map { School(id: id, zone: $0, version: version, hasChangedBells: hasBells, told: told) }
