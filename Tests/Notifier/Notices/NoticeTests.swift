@@ -103,6 +103,7 @@ import Testing
 
     @Test("AC-08: a family that is charged more by a recount is told once, with the days and the cause")
     func recount() async throws {
+        let school = school
         try await school.open()
         let account: AccountState = AccountState(
             accountID: .v7(), version: 3, personID: school.masha, schoolID: school.school, accountNumber: "0000000000",
@@ -121,7 +122,6 @@ import Testing
             }
         }
         #expect(try await school.database.rows("select kind from notice", as: String.self) == ["movement"])
-        let school = school
         try await school.withClient { client in
             let (_, page) = try await school.get(client, "/notifier/home", school.mother)
             #expect(page.contains("дополнительно списано 176\u{a0}₽: льгота не действовала"))
