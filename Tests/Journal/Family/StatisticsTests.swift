@@ -84,8 +84,8 @@ import Web
             var figures = try await read()
             #expect(figures.map(\.value) == ["1 из 2", "нет данных", "100\u{a0}%", "100\u{a0}%", "0", "0"])
             #expect(figures[0].change == "▲ 1" && figures[3].reckoning == "Биология: 5.")
-            let page = try await mother.get(address).body
-            #expect(page.contains("Качество знаний") && !page.contains("Готовность к"), "she is in the seventh grade")
+            let shown = try await mother.get(address).body
+            #expect(shown.contains("Качество знаний") && !shown.contains("Готовность к"), "she is in the seventh grade")
 
             // Another school of the region, in whose seventh grade somebody has a 5.
             let other = UUID.v7()

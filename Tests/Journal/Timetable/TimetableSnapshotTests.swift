@@ -123,8 +123,8 @@ import Testing
             try await school.database.transaction { [school] tx in
                 for number in [4, 3] {
                     try tx.execute("delete from bell where school_id = \(school.school) and number = \(number)")
-                    let bells = try SchoolTimetable.of(school: school.school, in: tx).bells
-                    #expect(bells.keys.max() == number - 1)
+                    let numbers = try SchoolTimetable.of(school: school.school, in: tx).numbers
+                    #expect(numbers.max() == number - 1)
                 }
                 throw Undone()
             }
