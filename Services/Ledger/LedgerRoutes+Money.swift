@@ -69,13 +69,15 @@ extension LedgerRoutes {
         book.page("/ledger/children/{child}/cash-outs", .takeMoneyOut, about: .child(parameter: "child")) {
             try await CashOutPage(for: $0, database)
         }
+        // Programs send the bank details as one text. A withdrawal was released as taking it too, and ignores it.
+        let details: any Inputs = CashOutInputs.details.optional
         book.form(
-            "/ledger/children/{child}/cash-outs", .takeMoneyOut, about: .child(parameter: "child"),
+            "/ledger/children/{child}/cash-outs", .takeMoneyOut, about: .child(parameter: "child"), inputs: details,
             again: { try await CashOutPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.ask($0) }
         book.form(
             "/ledger/children/{child}/cash-outs/{request}/withdrawal", .takeMoneyOut, about: .child(parameter: "child"),
-            again: { try await CashOutPage(for: $0, database, wrong: $1) }
+            inputs: details, again: { try await CashOutPage(for: $0, database, wrong: $1) }
         ) { try await cashOuts.withdraw($0) }
         book.page("/ledger/cash-outs", .topUpAtDesk, about: .anySchool) { try await CashOutsPage(for: $0, database) }
         book.form(
