@@ -15,6 +15,8 @@ struct CompensationPage: Page {
     struct Payout: Encodable, Sendable, Equatable {
         let id: UUID
         let address: String
+        /// A warning that corrections made after the closing have taken back some of the month's days.
+        let takenBack: String?
     }
 
     struct Child: Encodable, Sendable, Equatable {
@@ -114,9 +116,24 @@ struct CompensationPage: Page {
         try await database.read { tx in
             let decision = try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: tx)
             guard decision == .allowed else { return [:] }
-            return try CompensationDue.identifiers(of: school, month, in: tx).mapValues {
-                Payout(id: $0, address: Routes.address("/ledger/schools/{school}/payouts/{payout}", school, $0))
+            let ids: [UUID: UUID] = try CompensationDue.identifiers(of: school, month, in: tx)
+            guard !ids.isEmpty else { return [:] }
+            let rows: [(UUID, Money)] = try tx.rows(
+                """
+                select person_id,
+                    sum(so_far - case when standing in ('removed', 'struck') or is_fed then 0 else rate end)::bigint
+                from \(ClosedHomeDay.source(of: school, before: month.next)) closed
+                where day >= \(month.first) group by person_id
+                """, as: UUID.self, Money.self)
+            let warnings: [UUID: String] = Dictionary(rows.filter { $0.1 > .zero }) { $1 }.mapValues {
+                visit.tr("Later corrections have taken back %@ of this month's sum.", visit.format.money($0))
             }
+            var payouts: [UUID: Payout] = [:]
+            for (child, id) in ids {
+                let address: String = Routes.address("/ledger/schools/{school}/payouts/{payout}", school, id)
+                payouts[child] = Payout(id: id, address: address, takenBack: warnings[child])
+            }
+            return payouts
         }
     }
 }

@@ -20,6 +20,8 @@ struct CashOutRequest: Equatable {
     let endedAt: Date?
     let paper: String?
     let answer: String?
+    /// Whether the accountant has made its payment order, after which it cannot be withdrawn.
+    let isOrdered: Bool
 }
 
 extension CashOutRequest: Record {
@@ -27,7 +29,8 @@ extension CashOutRequest: Record {
         try self.init(
             id: row["id"], schoolID: row["school_id"], accountNumber: row["number"], pupilCode: row["pupil_code"], amount: row["amount"],
             way: CashOutWay(rawValue: row["way"]) ?? .cashDesk, details: row["details"], askedAt: row["asked_at"], dueOn: row["due_on"],
-            state: CashOutState(rawValue: row["state"]) ?? .asked, endedAt: row["ended_at"], paper: row["paper"], answer: row["answer"])
+            state: CashOutState(rawValue: row["state"]) ?? .asked, endedAt: row["ended_at"], paper: row["paper"], answer: row["answer"],
+            isOrdered: row["is_ordered"])
     }
 }
 
@@ -54,7 +57,7 @@ extension Transaction {
         return try records(
             """
             select c.id, c.school_id, m.number, m.pupil_code, c.amount, c.way, c.details, c.asked_at, c.due_on, c.state,
-                c.ended_at, c.paper, c.answer
+                c.ended_at, c.paper, c.answer, exists (select from payout_order o where o.id = c.id) as is_ordered
             from cash_out c join meals_account m on m.id = c.account_id
             where \(condition) limit 500
             """, as: CashOutRequest.self)
@@ -74,6 +77,7 @@ struct CashOutPage: Page {
         let dueOn: Day
         let isWaiting: Bool
         let isOverdue: Bool
+        let isOrdered: Bool
         let withdrawPath: String
     }
 
@@ -125,6 +129,7 @@ extension CashOutPage {
                     id: request.id, state: request.state, amount: request.amount, amountText: visit.money(request.amount),
                     text: visit.words(request), way: visit.words(request.way), answer: request.answer, dueOn: request.dueOn,
                     isWaiting: request.state == .asked, isOverdue: request.state == .asked && request.dueOn < account.today,
+                    isOrdered: request.isOrdered,
                     withdrawPath: Routes.address("/ledger/children/{child}/cash-outs/{request}/withdrawal", child, request.id))
             }, hasRequests: !requests.isEmpty)
     }

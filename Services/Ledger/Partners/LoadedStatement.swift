@@ -62,6 +62,7 @@ struct LoadedStatement {
         case .noAccount: Sentence("Payment %@ waits: the account is not clear.", number)
         case .unknownAccount: Sentence("Payment %@ waits: the school has no account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: the pupil has left, and owes less than this.", number)
+        case .writtenOff: Sentence("Payment %@ waits: the pupil has left, and his debt was written off.", number)
         case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum for this day already.", number)
         }
     }

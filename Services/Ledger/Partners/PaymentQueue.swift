@@ -11,6 +11,8 @@ struct PaymentQueue: Sendable {
         case unknownAccount
         /// The pupil has left, and owes less than the sum.
         case closedAccount
+        /// As `closedAccount`, and a debt of his was written off.
+        case writtenOff
         /// See `ListedPayment.hasTwin`.
         case maybeCredited
     }
@@ -35,7 +37,8 @@ struct PaymentQueue: Sendable {
             } else if payment.hasTwin {
                 unclear.append((payment, .maybeCredited))
             } else if let debt = debts[payment.account], debt < payment.amount {
-                unclear.append((payment, .closedAccount))
+                let isWrittenOff: Bool = try !WrittenOffDebt.all(of: payment.account, in: tx).isEmpty
+                unclear.append((payment, isWrittenOff ? .writtenOff : .closedAccount))
             } else {
                 ready.append(payment)
                 if let debt = debts[payment.account] { debts[payment.account] = debt - payment.amount }

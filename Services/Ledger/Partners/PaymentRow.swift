@@ -51,6 +51,8 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         case .noAccount: visit.tr("waits: the account is not clear")
         case .unknownAccount: visit.tr("the school has no account %@", payment.account.spacedNumber)
         case .closedAccount: visit.tr("the pupil has left, and owes less than this")
+        case .writtenOff:
+            visit.tr("the pupil has left, and his debt was written off; if you credit it, it covers that debt first")
         case .maybeCredited:
             visit.tr("its account has got this sum for this day already; if it is the same money, mark it as not ours")
         case nil: ""

@@ -10,7 +10,7 @@ struct BankPartyInputs: Inputs, ReadableInput {
         .converted(.tr("A KPP has 9 signs, like 770701001."), read: { BankPartyInputs.kpp($0) }, written: { $0 }).or("")
     let account: Input<String> = Input.digits("account", .tr("Bank account"), count: 20)
     let bank: Input<String> = BankPartyInputs.text("bank", .tr("Bank"), maximumLength: 120)
-    let city: Input<String> = BankPartyInputs.text("city", .tr("The bank's town"), maximumLength: 60)
+    let city: Input<String>
     let bic: Input<String> = Input.digits("bic", .tr("BIC"), count: 9)
     let correspondent: Input<String> = Input.digits("correspondent", .tr("Correspondent account"), count: 20).or("")
     let kbk: Input<String> = BankPartyInputs.kbk(
@@ -21,7 +21,7 @@ struct BankPartyInputs: Inputs, ReadableInput {
             read: { $0.groupedDigits.flatMap { [8, 11].contains($0.count) ? $0 : nil } }, written: { $0 }
         ).or("")
 
-    /// - Parameter isPerson: whether the details are a private person's, who need not give his ИНН.
+    /// - Parameter isPerson: whether the details are a private person's, who need not give his ИНН or his bank's town.
     init(isPerson: Bool = false) {
         name = Self.text(
             "name", isPerson ? .tr("Payee's full name") : .tr("Name of the organisation"), maximumLength: 160)
@@ -35,6 +35,8 @@ struct BankPartyInputs: Inputs, ReadableInput {
                 CheckDigits.isINN(inn)
             }
         inn = isPerson ? number.or("") : number
+        let town: Input<String> = Self.text("city", .tr("The bank's town"), maximumLength: 60)
+        city = isPerson ? town.or("") : town
     }
 
     /// Returns an optional input for a budget classification code. Its target article may hold letters.
@@ -80,7 +82,8 @@ struct BankPartyInputs: Inputs, ReadableInput {
     func fields(_ form: FormRenderer, ofPerson party: BankParty?) -> [Field] {
         [
             form.field(name, party?.name), form.field(account, party?.account), form.field(bic, party?.bic),
-            form.field(bank, party?.bank), form.field(city, party?.city),
+            form.field(bank, party?.bank),
+            form.field(city, party?.city, hint: form.visit.tr("It may be left empty.")),
             form.field(correspondent, party?.correspondent),
             form.field(inn, party?.inn, hint: form.visit.tr("It may be left empty.")),
         ]

@@ -32,7 +32,8 @@ extension Transaction {
             not exists (select from supplier_payment r where r.reverses = p.id) as stands
         from supplier_payment p where p.school_id = \(school) and p.reverses is null
         union all select id, number, day, true from payout_order where school_id = \(school)
-        union all select id, number, day, cancelled_at is null from provider_order where school_id = \(school)
+        union all select id, number, day, cancelled_at is null from provider_order
+        where school_id = \(school) and not is_return
         union all select p.id, p.number, p.paid_on, not exists (select from register_payment r where r.reverses = p.id)
         from register_payment p where p.register_id = \(school) and p.reverses is null and p.amount > 0
         """

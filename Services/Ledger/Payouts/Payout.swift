@@ -26,10 +26,12 @@ struct Payout: Sendable, Equatable {
     /// What was paid or ordered; until then the sum of the list or of the request.
     let amount: Money
     let order: Order?
-    /// The number of the order by which it was paid; nil until then.
+    /// The number of the order by which it was paid; nil until then, and empty if it was closed without payment.
     let paper: String?
 
     var isPaid: Bool { paper != nil }
+    /// Whether it was closed without payment, because later corrections took it back.
+    var isWaived: Bool { paper == "" }
 }
 
 extension Payout: Record {
@@ -102,6 +104,7 @@ extension Visit {
     }
 
     func state(of payout: Payout) -> String {
+        if payout.isWaived { return tr("closed without payment") }
         if let paper = payout.paper { return tr("paid by order no. %@", paper) }
         if let order = payout.order { return tr("order no. %@ is made", order.number) }
         return tr("not paid yet")

@@ -15,7 +15,10 @@ struct PayoutForm {
     }
 
     struct Marking: Inputs {
-        let paper: Input<String> = CashOutInputs.paper
+        let paper: Input<String> = Input.recorded(
+            "paper", .tr("Number of the order"), maximumLength: 40, error: .tr("Write the number of the payment order."))
+        /// Sent instead of `paper` to close a compensation without payment.
+        let waived: Input<Int?> = Input.whole("waived", in: 1...1).optional
         /// The sum that the page showed, in kopecks; without it any sum is taken.
         let kopecks: Input<Int?> = Input.whole("kopecks", in: 0...1_000_000_000).optional
     }
@@ -51,7 +54,10 @@ struct PayoutForm {
 
     /// Marks the payout as paid; a cash-out leaves its account by this. The same mark twice changes nothing.
     func mark(_ visit: Visit) async throws -> Answer {
-        let (paper, seen) = try await visit.formReader().read(Self.marking.paper, Self.marking.kopecks)
+        let form: FormReader = try await visit.formReader()
+        let waived: Int? = try form.read(Self.marking.waived)
+        if waived == 1, !form.has(Self.marking.paper) { return try await waive(visit) }
+        let (paper, seen) = try form.read(Self.marking.paper, Self.marking.kopecks)
         do {
             return try await change(visit) { [outbox] payout, school, tx in
                 guard payout.paper != paper else { return }
@@ -73,6 +79,21 @@ struct PayoutForm {
             }
         } catch let refusal as CashOutRefused {
             throw try CashOutForm.errors(refusal, visit)
+        }
+    }
+
+    /// Closes a compensation without payment. Canteen does not hear of it, and withholds its corrections as before.
+    private func waive(_ visit: Visit) async throws -> Answer {
+        try await change(visit) { payout, _, tx in
+            guard case .compensation = payout.ground else { throw Problem.notFound }
+            guard !payout.isWaived else { return }
+            guard !payout.isPaid else { throw Self.paidAlready(visit) }
+            try tx.execute(
+                """
+                update compensation set paid = 0, paper = '', marked_by = \(visit.viewer.personID),
+                    marked_at = \(visit.now)
+                where id = \(payout.id)
+                """)
         }
     }
 

@@ -13,6 +13,7 @@ struct PayoutPage: Page {
     let back: String
     let amount: Money
     let isPaid: Bool
+    let isWaived: Bool
     let facts: [Fact]
     let saved: String?
     let alarm: String?
@@ -73,6 +74,7 @@ extension PayoutPage {
         amount = payout.amount
         kopecks = payout.amount.kopecks
         isPaid = payout.isPaid
+        isWaived = payout.isWaived
         facts = Self.facts(of: read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks]

@@ -21,6 +21,8 @@ struct PayoutsPage: Page {
     let waiting: [Row]
     let paid: [Row]
     let nothing: StateBlock
+    /// Whether a compensation waits, which a later correction may have taken back.
+    let hasCompensation: Bool
 }
 
 extension PayoutsPage {
@@ -45,6 +47,7 @@ extension PayoutsPage {
         total = sum
         totalText = visit.money(sum)
         waiting = open.map(row)
+        hasCompensation = open.contains { if case .compensation = $0.ground { true } else { false } }
         paid = kinds.flatMap { $0.filter(\.isPaid).suffix(Self.mostPaid).reversed().map(row) }
         nothing = .empty(
             visit.tr("Nothing is to be paid to families"),

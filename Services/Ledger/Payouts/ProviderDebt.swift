@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -9,10 +10,13 @@ struct ProviderDebt: Sendable, Equatable {
     let name: String
     /// All that families have paid for him, less refunds.
     let earned: Money
+    /// Less what he has sent back.
     let paid: Money
     /// The sum of the orders that wait for their mark.
     let ordered: Money
 
+    /// Below zero when he is overpaid.
+    var unpaid: Money { earned - paid }
     /// What a new order may hold. Below zero after a late refund, which later charges then make up for.
     var left: Money { earned - paid - ordered }
 }
@@ -24,7 +28,7 @@ extension ProviderDebt: Record {
     }
 }
 
-/// A payment order to a provider.
+/// A payment order to a provider, or his own by which he sent an overpayment back.
 struct ProviderOrder: Sendable, Equatable {
     let id: UUID
     let number: Int
@@ -33,6 +37,7 @@ struct ProviderOrder: Sendable, Equatable {
     let payee: BankParty
     let isPaid: Bool
     let isCancelled: Bool
+    let isReturn: Bool
 
     var isWaiting: Bool { !isPaid && !isCancelled }
 }
@@ -41,7 +46,7 @@ extension ProviderOrder: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             id: row["id"], number: row["number"], day: row["day"], amount: row["amount"], payee: BankParty(row: row),
-            isPaid: row["is_paid"], isCancelled: row["is_cancelled"])
+            isPaid: row["is_paid"], isCancelled: row["is_cancelled"], isReturn: row["is_return"])
     }
 }
 
@@ -56,12 +61,19 @@ extension Transaction {
                 select coalesce(sum(moved), 0)::bigint as earned from organisation_line where line_of = p.account_id
             ) books
             cross join lateral (
-                select coalesce(sum(amount) filter (where marked_at is not null), 0)::bigint as paid,
+                select coalesce(sum(case when is_return then -amount else amount end)
+                        filter (where marked_at is not null), 0)::bigint as paid,
                     coalesce(sum(amount) filter (where marked_at is null), 0)::bigint as ordered
                 from provider_order where provider_id = p.account_id and cancelled_at is null
             ) orders
             where p.school_id = \(school) and coalesce(p.account_id = \(id)::uuid, true) order by p.name
             """, as: ProviderDebt.self)
+    }
+
+    /// Returns a school's providers without the school itself, which is known by its name, unless it has orders.
+    func debtsToOthers(of school: UUID) throws -> [ProviderDebt] {
+        let own: String? = try Directory.school(school, in: self)?.name.lowercased()
+        return try providerDebts(of: school).filter { $0.name.lowercased() != own || $0.left != $0.earned }
     }
 
     /// Returns one provider; throws `Problem.notFound` for another school's.
@@ -74,7 +86,7 @@ extension Transaction {
     func providerOrders(to provider: UUID, of school: UUID) throws -> [ProviderOrder] {
         try records(
             """
-            select id, number, day, amount, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo,
+            select id, number, day, amount, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, is_return,
                 marked_at is not null as is_paid, cancelled_at is not null as is_cancelled
             from provider_order where provider_id = \(provider) and school_id = \(school) order by made_at desc, id desc
             """, as: ProviderOrder.self)

@@ -13,6 +13,8 @@ struct ProviderForm {
         let payee: BankPartyInputs = BankPartyInputs()
         let number: Input<Int> = .orderNumber
         let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -1830...30)
+        /// Sent instead of `payee` to record that the provider has sent an overpayment back.
+        let returned: Input<Int?> = Input.whole("returned", in: 1...1).optional
     }
 
     static let ordering: Ordering = Ordering()
@@ -23,7 +25,12 @@ struct ProviderForm {
         let inputs: Ordering = Self.ordering
         let school: UUID = try visit.uuid("school")
         let provider: UUID = try visit.uuid("payee")
-        let (token, amount, payee, number, day) = try await visit.formReader().read(
+        let form: FormReader = try await visit.formReader()
+        let returned: Int? = try form.read(inputs.returned)
+        if returned == 1, !form.has(inputs.payee.account) {
+            return try await recordReturn(form, from: provider, at: school, visit)
+        }
+        let (token, amount, payee, number, day) = try form.read(
             inputs.id, inputs.amount, inputs.payee, inputs.number, inputs.day)
         let id: UUID = .derived(from: provider, "order \(token.text)")
         try await database.once { tx in
@@ -50,6 +57,38 @@ struct ProviderForm {
                 values (\(id), \(school), \(provider), \(number), \(day), \(amount), \(payee.name), \(payee.inn),
                     \(payee.kpp), \(payee.account), \(payee.bank), \(payee.city), \(payee.bic), \(payee.correspondent),
                     \(payee.kbk), \(payee.oktmo), \(visit.viewer.personID), \(visit.now))
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    /// Stores a return of no more than was overpaid. The same form twice stores one.
+    private func recordReturn(
+        _ form: FormReader, from provider: UUID, at school: UUID, _ visit: Visit
+    ) async throws -> Answer {
+        let inputs: Ordering = Self.ordering
+        let (token, amount, number, day) = try form.read(inputs.id, inputs.amount, inputs.number, inputs.day)
+        guard amount > .zero else { throw FieldErrors(inputs.amount, visit.tr("Write a sum above zero.")) }
+        let id: UUID = .derived(from: provider, "return \(token.text)")
+        try await database.once { tx in
+            try tx.lockPayouts(of: school)
+            let debt: ProviderDebt = try tx.providerDebt(provider, of: school)
+            if let known = try tx.providerOrders(to: provider, of: school).first(where: { $0.id == id }) {
+                if known.amount == amount, known.number == number, known.day == day { return }
+                throw FieldErrors([
+                    "id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")
+                ])
+            }
+            guard amount <= -debt.unpaid else {
+                let overpaid: String = visit.money(max(-debt.unpaid, .zero))
+                throw FieldErrors(inputs.amount, visit.tr("The organisation is overpaid by only %@.", overpaid))
+            }
+            try tx.execute(
+                """
+                insert into provider_order (id, school_id, provider_id, number, day, amount, name, inn, kpp, account,
+                    bank, city, bic, correspondent, kbk, oktmo, made_by, made_at, marked_by, marked_at, is_return)
+                values (\(id), \(school), \(provider), \(number), \(day), \(amount), \(debt.name), '', '', '', '', '',
+                    '', '', '', '', \(visit.viewer.personID), \(visit.now), \(visit.viewer.personID), \(visit.now), true)
                 """)
         }
         return try Self.back(visit)

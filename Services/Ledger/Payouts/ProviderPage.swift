@@ -16,6 +16,7 @@ struct ProviderPage: Page {
         let file: String?
         let marking: String?
         let cancelling: String?
+        let isReturn: Bool
     }
 
     static let template: String = "provider/show"
@@ -32,6 +33,8 @@ struct ProviderPage: Page {
     let id: UUID
     /// The URL of the form for a new order; nil while nothing is left to pay.
     let ordering: String?
+    /// The URL of the form for money sent back; nil unless the provider is overpaid.
+    let returning: String?
     let fields: [Field]
     let isOrderOpen: Bool
     let orders: [Order]
@@ -59,7 +62,7 @@ extension ProviderPage {
             Fact(name: visit.tr("Left to transfer"), value: visit.money(max(debt.left, .zero))),
         ]
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        alarm = form.errors["id"] ?? (debt.left > .zero ? nil : form.errors["amount"])
+        alarm = form.errors["id"] ?? (debt.left > .zero || debt.unpaid < .zero ? nil : form.errors["amount"])
         excess =
             debt.left < .zero
             ? visit.tr("After refunds the orders exceed the debt by %@. The next is less by that.", visit.money(-debt.left))
@@ -70,9 +73,15 @@ extension ProviderPage {
         id = form.token
         let action: String = Routes.address("/ledger/schools/{school}/providers/{payee}/orders", school, provider)
         ordering = debt.left > .zero ? action : nil
-        fields =
-            [form.field(inputs.amount, debt.left), form.field(inputs.number, number), form.field(inputs.day, visit.today)]
-            + inputs.payee.fields(form, made.first?.payee, isPayee: true)
+        returning = debt.unpaid < .zero ? action : nil
+        let day: Field = form.field(inputs.day, visit.today)
+        if debt.unpaid < .zero {
+            fields = [form.field(inputs.amount, -debt.unpaid), form.field(inputs.number), day]
+        } else {
+            fields =
+                [form.field(inputs.amount, debt.left), form.field(inputs.number, number), day]
+                + inputs.payee.fields(form, made.first { !$0.isReturn }?.payee, isPayee: true)
+        }
         isOrderOpen = errors != nil
         orders = made.map { order in
             let file: String = Routes.address(
@@ -82,13 +91,16 @@ extension ProviderPage {
             let cancelling: String = Routes.address(
                 "/ledger/schools/{school}/providers/{payee}/orders/{disbursement}/cancellation", school, provider,
                 order.id)
-            let standing: String = order.isPaid ? visit.tr("the bank has paid") : visit.tr("not paid yet")
+            let done: String = order.isReturn ? visit.tr("returned by the organisation") : visit.tr("the bank has paid")
+            let standing: String = order.isPaid ? done : visit.tr("not paid yet")
             return Order(
                 title: visit.tr("No. %@ of %@", "\(order.number)", order.day.dotted),
-                amountText: visit.money(order.amount),
+                amountText: visit.money(order.isReturn ? -order.amount : order.amount),
                 state: order.isCancelled ? visit.tr("the order is cancelled") : standing,
-                payee: "\(order.payee.name), \(order.payee.account)", file: order.isWaiting && hasPayer ? file : nil,
-                marking: order.isWaiting ? marking : nil, cancelling: order.isCancelled ? nil : cancelling)
+                payee: order.isReturn ? order.payee.name : "\(order.payee.name), \(order.payee.account)",
+                file: order.isWaiting && hasPayer ? file : nil,
+                marking: order.isWaiting ? marking : nil, cancelling: order.isCancelled ? nil : cancelling,
+                isReturn: order.isReturn)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -11,22 +12,31 @@ struct ProvidersPage: Page {
     let title: String
     let section: String = "settlement"
     let back: String
+    let schoolName: String
+    let tabs: LinkRow
     let rows: [Row]
 }
 
 extension ProvidersPage {
     init(for visit: Visit, _ database: Database) async throws {
         let school: UUID = try visit.uuid("school")
-        let debts: [ProviderDebt] = try await database.read { try $0.providerDebts(of: school) }
+        let (debts, name) = try await database.read { tx in
+            try (tx.debtsToOthers(of: school), Directory.school(school, in: tx)?.name)
+        }
+        schoolName = name ?? ""
+        tabs = SettlementTab.providers.row(at: school, visit)
         title = visit.tr("Payments to organisations")
         back = Routes.address("/ledger/settlement", query: ["school": school])
         rows = debts.map { debt in
-            let unpaid: Money = debt.earned - debt.paid
+            let words: [String?] = [
+                debt.unpaid < .zero ? visit.tr("overpaid: to be returned, or set off against later charges") : nil,
+                debt.ordered > .zero ? visit.tr("%@ in orders that wait", visit.money(debt.ordered)) : nil,
+            ]
             return Row(
                 title: debt.name,
                 address: Routes.address("/ledger/schools/{school}/providers/{payee}", school, debt.id),
-                words: debt.ordered > .zero ? visit.tr("%@ in orders that wait", visit.money(debt.ordered)) : "",
-                amount: unpaid, amountText: visit.money(unpaid))
+                words: words.compactMap(\.self).joined(separator: " · "),
+                amount: debt.unpaid, amountText: visit.money(debt.unpaid))
         }
     }
 }

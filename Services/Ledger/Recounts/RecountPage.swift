@@ -57,21 +57,29 @@ extension RecountPage {
             firstOpen = try transaction.first(
                 "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self
             ).map { Month(of: $0).next }
+            let isOfMonth: SQL = "day between \(month.first) and \(month.next.first - 1)"
             made = try transaction.records(
                 """
-                select made_at, made_by, reason, count(distinct account_id) as accounts, sum(amount)::bigint as amount
+                select made_at, made_by, reason, count(distinct account_id) as accounts, sum(amount)::bigint as amount,
+                    coalesce(sum(amount) filter (where \(isOfMonth)), 0)::bigint as part
                 from correction
                 where school_id = \(school) and subject = 'meal' and made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
-                    and (month = \(month.first) or day between \(month.first) and \(month.next.first - 1))
-                group by made_at, made_by, reason order by made_at desc limit 20
+                group by made_at, made_by, reason having bool_or(month = \(month.first) or \(isOfMonth))
+                order by made_at desc limit 20
                 """
             ) { row in
                 let isOwn: Bool = try row["made_by", as: UUID.self] == visit.viewer.personID
                 let accounts: String = try visit.trn(row["accounts", as: Int.self], "%d account", "%d accounts")
+                let amount: Money = try row["amount"]
+                let part: Money = try row["part"]
+                var sums: String = visit.tr("%@; to the families: %@ ₽", accounts, visit.signed(amount))
+                if part != amount, part != .zero {
+                    sums = visit.tr("%@, of which for %@: %@ ₽", sums, visit.monthWithYear(month), visit.signed(part))
+                }
                 return try Made(
                     when: visit.format.moment(row["made_at"], now: visit.now),
                     author: isOwn ? visit.tr("you") : visit.tr("accountant"), reason: row["reason"],
-                    sums: visit.tr("%@; to the families: %@ ₽", accounts, visit.signed(row["amount"])))
+                    sums: sums)
             }
         }
     }

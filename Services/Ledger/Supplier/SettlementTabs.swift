@@ -3,19 +3,21 @@ import Web
 
 /// The pages of the menu's entry «Взаиморасчёты».
 enum SettlementTab: Sendable {
-    case month, supplier, families
+    case month, supplier, families, providers
 
     /// Returns the row of tabs in which this one is current.
     func row(at school: UUID, _ visit: Visit) -> LinkRow {
         let month: String = Routes.address("/ledger/settlement", query: ["school": school])
         let supplier: String = Routes.address("/ledger/schools/{school}/supplier", school)
         let families: String = Routes.address("/ledger/schools/{school}/payouts", school)
+        let providers: String = Routes.address("/ledger/schools/{school}/providers", school)
         return LinkRow(
             visit.tr("Settlement"),
             [
                 .init(visit.tr("Totals"), month, isCurrent: self == .month),
-                .init(visit.tr("Payments to the supplier"), supplier, isCurrent: self == .supplier),
+                .init(visit.tr("Supplier"), supplier, isCurrent: self == .supplier),
                 .init(visit.tr("Payouts"), families, isCurrent: self == .families),
+                .init(visit.tr("Organisations"), providers, isCurrent: self == .providers),
             ])
     }
 }

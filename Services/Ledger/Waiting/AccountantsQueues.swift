@@ -39,6 +39,10 @@ struct AccountantsQueues {
             WaitingLine(
                 title: visit.tr("Supplier's acts to be paid"), count: try tx.unpaidActs(of: school),
                 address: Routes.address("/ledger/schools/{school}/supplier", school)),
+            WaitingLine(
+                title: visit.tr("Organisations to be paid"),
+                count: try tx.debtsToOthers(of: school).count { $0.unpaid > .zero },
+                address: Routes.address("/ledger/schools/{school}/providers", school)),
         ]
     }
 

@@ -109,7 +109,10 @@ import Testing
                     == .notFound)
             // November has 18 school days.
             #expect(try await desk.list("2026-11").toBePaid == 18 * Self.rate)
+            let october: String = school.canteen("compensation?month=2026-10")
+            #expect(try await !desk.accountant.get(october).body.contains("Поздние исправления"))
             try await desk.confirm(striking, "Больница")
+            #expect(try await desk.accountant.get(october).body.contains("сняли за этот месяц 504,12"))
             #expect(try await desk.list("2026-11").toBePaid == 15 * Self.rate)
             #expect(try await desk.paper("2026-11").contains("Исправление за 16, 19, 20 октября: Больница"))
             let made: Corrections = try await desk.read()

@@ -77,6 +77,18 @@ import Testing
             #expect(try await !accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
             #expect(try await accountant.post("\(path)/unmarking", [:]).status == .seeOther)
             #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
+            // A sum that corrections took back is closed without payment, and can be opened again.
+            for page in [path, "\(root)/payouts"] {
+                #expect(try await accountant.get(page).body.contains("не снята ли эта сумма"))
+            }
+            #expect(try await accountant.get(path).body.contains("семья потеряет сумму дважды"))
+            #expect(try await accountant.post("\(path)/payment", ["paper": ""]).body.contains("Укажите номер платёжного"))
+            #expect(try await accountant.post("\(next)/payment", ["waived": "1"]).body.contains("Это уже выплачено."))
+            for _ in 1...2 { #expect(try await accountant.post("\(path)/payment", ["waived": "1"]).status == .seeOther) }
+            #expect(try await accountant.get(path).body.contains("закрыта без выплаты"))
+            #expect(try await !accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
+            #expect(try await accountant.post("\(path)/unmarking", [:]).status == .seeOther)
+            #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
         }
     }
 
@@ -98,7 +110,10 @@ import Testing
             let form: String = try await accountant.get(path).body
             for value in [SupplierPaymentTests.account, "044525225"] { #expect(form.contains("value=\"\(value)\"")) }
             _ = try await accountant.post("\(root)/supplier/details", SupplierPaymentTests.payer)
-            #expect(try await accountant.post("\(path)/order", Self.order).status == .seeOther)
+            let townless: [String: String] = Self.order.merging(["city": ""]) { $1 }
+            #expect(try await accountant.post("\(path)/order", townless).status == .seeOther)
+            let hers: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/cash-outs").body
+            #expect(hers.contains("Платёжное поручение составлено") && !hers.contains("Отозвать заявление"))
             let file: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
             #expect(file.contains("Сумма=300.00") && file.contains("лицевой счёт 0270000001"))
             let withdrawal: String = "/ledger/children/\(school.masha.text)/cash-outs/\(ask.id.text)/withdrawal"
@@ -176,6 +191,28 @@ import Testing
             #expect(try await accountant.post("\(order)/cancellation", [:]).status == .seeOther)
             #expect(try await accountant.post("\(order)/payment", [:]).status == .conflict)
             #expect(try await accountant.get("\(path).json").body.contains(#""left":30000"#))
+            // All is paid; then the order exceeds the debt, as after a late refund.
+            let list: String = "/ledger/schools/\(school.school.text)/providers"
+            #expect(try await accountant.get("/ledger/desk").body.contains(list))
+            #expect(try await accountant.get("/ledger/schools/\(school.school.text)/payouts").body.contains(list))
+            #expect(try await accountant.post("\(path)/orders", form("300", "14")).status == .seeOther)
+            let whole: [UUID] = try await school.database.rows(
+                "select id from provider_order where number = 14", as: UUID.self)
+            _ = try await accountant.post("\(path)/orders/\(try #require(whole.first).text)/payment", [:])
+            #expect(try await !accountant.get("/ledger/desk").body.contains(list))
+            try await school.database.transaction { tx in
+                _ = try tx.execute("update provider_order set amount = 35709 where number = 14")
+            }
+            #expect(try await accountant.get(list).body.contains("переплата: к возврату"))
+            #expect(try await accountant.get(path).body.contains("Организация вернула переплату"))
+            let back: [String: String] = [
+                "id": UUID.v7().text, "returned": "1", "amount": "57,09", "number": "14", "day": "20.11.2026",
+            ]
+            let tooMuch: [String: String] = back.merging(["amount": "57,10"]) { $1 }
+            #expect(try await accountant.post("\(path)/orders", tooMuch).status == .unprocessableContent)
+            for _ in 1...2 { #expect(try await accountant.post("\(path)/orders", back).status == .seeOther) }
+            #expect(try await accountant.get(path).body.contains("возвращено организацией"))
+            #expect(try await accountant.get("\(path).json").body.contains(#""left":0"#))
         }
     }
 }
