@@ -194,4 +194,4 @@ def test_an_accountant_uploads_a_register(visitor, demo, family, tmp_path):
     expect(page.get_by_role("heading", level=1)).to_have_text("Список загружен")
     page.locator("main").get_by_role("link", name="Реестры терминалов и банков").click()
     expect(page.get_by_text("реестр 20.11.csv").first).to_be_visible()
-    expect(page.get_by_text("только в реестре").first).to_be_visible()
+    expect(page.get_by_role("region", name="Платежи к зачислению")).to_contain_text("с верным лицевым счётом")

@@ -108,7 +108,7 @@ def test_from_the_keepers_activation_to_the_mothers_rating(visitor, demo, guardi
     keeper.get_by_label("Документы ребёнка проверены").check()
     fits(keeper)
     submit(keeper, "Активировать")
-    said(keeper, "выполнено")
+    said(keeper, "готово")
     comes(page, page.locator("main").get_by_text("активирован", exact=True))
     expect(page.locator("main")).to_contain_text(number)
 

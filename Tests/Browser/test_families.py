@@ -25,7 +25,7 @@ def finds(page, locate, seconds=30):
 def only_sees_what_is_hers(page, child):
     """Closed sections are not in the menu; behind an old link she reads whom to ask, and an address that nobody has speaks Russian."""
     page.goto("/")
-    expect(page.get_by_role("navigation", name="Главные разделы").get_by_role("link")).to_have_text(["Главная", "Дневник", "Питание", "Разделы"])
+    expect(page.get_by_role("navigation", name="Главные разделы").get_by_role("link")).to_have_text(["Главная", "Дневник", "Разделы"])
     assert page.goto("/identity/sections").ok and page.locator("a[href='/ledger/money']").count() == 0
     page.goto(f"/ledger/children/{child.id}/statement")
     expect(page.get_by_text("Доступ к нему дают родители")).to_be_visible()

@@ -30,6 +30,7 @@ def test_a_browser_asks_and_shows(visitor, size):
     phone.context.grant_permissions(["notifications"])
     phone.context.add_init_script(GIVEN)
     page = phone.go("/notifier/subscription")
+    page.get_by_role("heading", name="Настроить подробно").click()
     fits(page)
     expect(page.get_by_role("columnheader", name="на телефон").first).to_be_visible()
     page.get_by_role("button", name="Включить на этом устройстве").click()
