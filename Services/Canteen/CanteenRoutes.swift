@@ -27,7 +27,7 @@ struct CanteenRoutes {
             try await MealsPage(for: $0, children: [$0.uuid("child")], database)
         }
         book.get("/canteen/children/{child}/today", .seeMeals, about: .child(parameter: "child")) {
-            try await MealsOfToday.answer($0, on: $0.today, database, pages)
+            try await MealsOfToday.answer($0, database, pages)
         }
         book.get("/canteen/children/{child}/meals-in-short", .seeMeals, about: .child(parameter: "child"), inputs: CanteenInputs.day) {
             try await MealsOfToday.answer($0, on: $0.query(CanteenInputs.day) ?? $0.today, database, pages)

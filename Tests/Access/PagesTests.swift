@@ -210,7 +210,7 @@ private struct Gate: Sendable {
             try await gate.enter()
             let page = try await gate.get(client, gate.mother, "/access/attendance")
             Self.isWhole(page)
-            for text in ["Вошла, Главный вход", "rel=\"prev\"", "data-say", "?week="] { #expect(page.body.contains(text), "\(text)") }
+            for text in ["Вошла в школу (Главный вход)", "rel=\"prev\"", "data-say", "?week="] { #expect(page.body.contains(text), "\(text)") }
             // Where the child is now belongs to the present week.
             let past = try await gate.get(client, gate.mother, "/access/attendance?week=2026-09-07")
             Self.isWhole(past)

@@ -74,7 +74,7 @@ struct TopicWalk: Sendable {
     static func expect(_ texts: [(place: String, text: String)], of topic: Topic, _ marks: Marks, shared: [String] = []) {
         for mark in marks[topic] ?? [] {
             let isFound = texts.contains { $0.text.range(of: mark, options: .literal) != nil }
-            #expect(isFound, "«\(topic.rawValue)» does not open its own «\(mark)»")
+            #expect(isFound, "«\(topic.rawValue)» does not open its own «\(mark)» in \(texts.first?.place ?? "no text")")
         }
         for mark in marks.filter({ $0.key != topic }).flatMap(\.value) + shared {
             let places = texts.filter { $0.text.range(of: mark, options: .literal) != nil }.map(\.place)

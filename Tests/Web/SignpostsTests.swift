@@ -77,11 +77,11 @@ import Testing
 
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
         let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
-        #expect(words(try menu(both, at: "subsidies").top) == "Касса, [Льготное питание]")
+        #expect(words(try menu(both, at: "subsidies").top) == "Приём денег, [Льготное питание]")
         #expect(both.tabs(around: "subsidies")?.links.map(\.title) == ["Категории", "Дотации"])
         #expect(both.tabs(around: "categories")?.links.map(\.isCurrent) == [true, false])
         let alone: Visit = try opening(Self.worker, sections: ["desk", "subsidies"], starts: ["desk"])
-        #expect(words(try menu(alone, at: "subsidies").top) == "Касса, [Дотации]")
+        #expect(words(try menu(alone, at: "subsidies").top) == "Приём денег, [Дотации]")
         #expect(alone.tabs(around: "subsidies") == nil)
     }
 

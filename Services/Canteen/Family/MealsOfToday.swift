@@ -16,20 +16,44 @@ struct MealsOfToday: Encodable, Sendable {
     let meals: [Meal]
     let address: String
 
+    /// Today's dishes of the child's ration, without a look at his orders.
+    static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
+        let id = try visit.uuid("child")
+        let own = try await database.read(keepingPlans: true) { tx -> [MenuOfDay.Served] in
+            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            let served = try MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx)
+            guard !served.isEmpty, try !MealCalendar.of(child.schoolID, on: visit.today, in: tx).isDayOff(visit.today, for: child.classID)
+            else { return [] }
+            return try Eater.of(child, on: visit.today, in: tx).meals(of: served)
+        }
+        return fragment(own.map { Meal($0, isUnordered: false, visit) }, of: id, on: visit.today, visit, pages)
+    }
+
+    /// A day's dishes, each meal with whether it is ordered.
     static func answer(_ visit: Visit, on day: Day, _ database: Database, _ pages: Pages) async throws -> Answer {
         let id = try visit.uuid("child")
         let own = try await database.read(keepingPlans: true) { tx -> [Place] in
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
             return try Places(of: [child], school: child.schoolID, on: day, in: tx).all
         }
-        let today = MealsOfToday(
-            meals: own.map { place in
-                Meal(
-                    title: visit.tr(place.meal.title),
-                    dishes: place.served.meal.dishes.map(\.name).joined(separator: ", "),
-                    isUnordered: !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil)
-            }, address: Routes.address("/canteen/children/{child}/menu", id, query: ["day": day]))
-        let text = own.isEmpty ? nil : pages.render(today, template: "meals/today", language: visit.language)
+        let meals: [Meal] = own.map { place in
+            Meal(place.served, isUnordered: !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil, visit)
+        }
+        return fragment(meals, of: id, on: day, visit, pages)
+    }
+
+    private static func fragment(_ meals: [Meal], of child: UUID, on day: Day, _ visit: Visit, _ pages: Pages) -> Answer {
+        let address: String = Routes.address("/canteen/children/{child}/menu", child, query: ["day": day])
+        let today = MealsOfToday(meals: meals, address: address)
+        let text = meals.isEmpty ? nil : pages.render(today, template: "meals/today", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
+    }
+}
+
+extension MealsOfToday.Meal {
+    fileprivate init(_ served: MenuOfDay.Served, isUnordered: Bool, _ visit: Visit) {
+        self.init(
+            title: visit.tr(served.meal.kind.title), dishes: served.meal.dishes.map(\.name).joined(separator: ", "),
+            isUnordered: isUnordered)
     }
 }

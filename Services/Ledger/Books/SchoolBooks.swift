@@ -18,7 +18,7 @@ extension Transaction {
     ///     it has until the school itself is heard.
     ///   - zone: of the school's business day (D-01).
     func openBooks(of schoolID: UUID, version: Int64, zone: SchoolZone, at now: Date) throws {
-        let kinds = OrganisationAccount.allCases
+        let kinds = OrganisationAccount.allCases.filter { $0 != .writeOffs }
         let ids = kinds.map { $0.id(of: schoolID) }
         try execute(
             """

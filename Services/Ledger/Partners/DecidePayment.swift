@@ -64,7 +64,8 @@ struct DecidePayment: Sendable {
             // The partner's own call has brought it at this very moment.
             throw Refusal.settledAlready
         }
-        try WrittenOffDebt.cover(from: payment, on: account.number, by: by, in: tx, outbox, at: now)
+        try WrittenOffDebt.cover(
+            from: (payment.partnerID, payment.number, payment.amount), on: account.number, by: by, in: tx, outbox, at: now)
         try note(.assigned, of: payment, paper: nil, in: tx, at: now)
     }
 

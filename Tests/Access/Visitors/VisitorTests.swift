@@ -123,7 +123,7 @@ import Testing
             let list = try await keeper.get("/access/schools/\(school.school.text)/inside")
             #expect(list.body.contains(", записала охрана"))
             let mother = try await school.browser(client, school.mother)
-            #expect(try await mother.get("/access/attendance").body.contains("Вошла, записала охрана"))
+            #expect(try await mother.get("/access/attendance").body.contains("Вошла в школу (записала охрана)"))
             // Out again, as through the gate.
             #expect(try await keeper.post(path, ["person": school.masha.text, "way": "left"]).location?.contains("done=left") == true)
             let here = school.school

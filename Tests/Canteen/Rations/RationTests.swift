@@ -99,8 +99,9 @@ import Web
             let cashier = try await counter.reader(canteen.cashier, sections: ["till", "meals"]).get("/canteen/meals")
             #expect(cashier.body.contains("<details class=\"fold\" data-printed open>"))
             let today = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/today")
-            #expect(today.body.contains("В меню: Суп молочный") && !today.body.contains("Борщ"))
-            #expect(today.body.contains("Обед</a> <b>не заказан.</b>"))
+            #expect(today.body.contains("Суп молочный") && !today.body.contains("Борщ"))
+            let short = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/meals-in-short")
+            #expect(short.body.contains("Обед</a> <b>не заказан.</b>") && short.body.contains("В меню: Суп молочный"))
         }
     }
 

@@ -111,7 +111,7 @@ import Testing
             #expect(ledger.balances[masha] == Money(roubles: 100))
             let purchases = try await counter.mother().get("/canteen/children/\(masha.text)/purchases")
             #expect(purchases.body.contains("Списание отменено: отмечено по ошибке"))
-            let menu = try await counter.mother().get("/canteen/meals").body
+            let menu = try await counter.mother().get("/canteen/meals?day=\(canteen.today)").body
             #expect(menu.contains("Списание отменено.") && !menu.contains("Заказано вместе"))
         }
     }
@@ -130,7 +130,7 @@ import Testing
                         insert into known_refund (id, charge_id, person_id, amount_kopecks, posted_at)
                         values (\(UUID.v7()), \(Attempt.chargeID(of: sale, number: 1)), \(canteen.masha), 4000, \(canteen.now))
                         """)
-                    let menu = try await mother.get("/canteen/meals").body
+                    let menu = try await mother.get("/canteen/meals?day=\(canteen.today)").body
                     #expect(menu.contains("Оформлен возврат.") == isWhole)
                     #expect(menu.contains(paid) != isWhole)
                     #expect(!menu.contains("Заказано вместе"))

@@ -42,14 +42,16 @@ import Web
             }
             let shown: [String] = try await asked()
             let people: [UUID] = [try await school.id("G1"), try await school.id("P1"), try await school.id("P2")]
-            #expect(Set(shown.map { String($0.prefix(36)) }) == Set(people.map(\.text)))
+            let named: Set<String> = Set(shown.map { String($0.prefix(36)) })
+            #expect(named == Set(people.map(\.text)))
             let stranger: String = "\(try await school.id("G2").text) \(School.words?.text ?? "")"
             #expect(try await olga.post(path, ["consent": stranger]).status == .conflict)
             #expect(try await asked() == shown)
             for _ in 1...2 {
                 // The test's browser sends each name once; the others ride in it.
                 let names: String = shown.dropLast().map { "consent=\($0.replacing(" ", with: "+"))&" }.joined()
-                #expect(try await olga.post(path, [names + "consent": shown.last ?? ""]).status == .seeOther)
+                let answer = try await olga.post(path, [names + "consent": shown.last ?? ""])
+                #expect(answer.status == .seeOther)
             }
             #expect(try await asked().isEmpty)
             let given: [UUID] = try await school.database.rows(

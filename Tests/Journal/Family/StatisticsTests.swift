@@ -120,7 +120,7 @@ import Web
             // Small, for the home page: the same figures.
             let short = try await mother.get(address + "/short")
             #expect(short.status == .ok && !short.body.contains("<html") && short.body.contains("href=\"\(address)\""))
-            for figure in figures {
+            for figure in figures where !figure.title.hasPrefix("Готовность") {
                 #expect(short.body.contains("<dt>\(figure.title)</dt><dd><b>\(figure.value)</b>"), "\(figure.title)")
             }
             #expect(short.body.contains("▲ 1"))

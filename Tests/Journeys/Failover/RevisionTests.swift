@@ -20,6 +20,7 @@ import Testing
         SchoolChanged.name: "municipalityID", PersonChanged.name: "birthDate", PupilChanged.name: "pastClasses",
         RightsChanged.name: "furtherRoles", ContactChanged.name: "phone", AccountChanged.name: "held", BankDetailsChanged.name: "encoding",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
+        SchoolHoursChanged.name: "changedBells",
     ]
 
     private static let offered: [Republication] = [

@@ -71,7 +71,8 @@ struct WeekModel: Sendable {
 
     func takings(on day: Int) -> Int { Self.children.reduce(0) { $0 + cost(of: $1, on: day) } }
 
-    func purchases(of child: Int) -> Int { Self.days.reduce(0) { $0 + cost(of: child, on: $1) } }
+    /// What the family itself has paid, without subsidies.
+    func purchases(of child: Int) -> Int { Self.paidIn - balance(of: child) }
 
     /// What is left of the family's own money at the end of the week.
     func balance(of child: Int) -> Int {

@@ -115,7 +115,7 @@ import Testing
         #expect(
             LedgerHearings.all.map(\.queue) == [
                 "ledger.directory", "ledger.pupils", "ledger.charges", "ledger.transfers", "ledger.tills", "ledger.bans",
-                "ledger.programmes", "ledger.comparisons", "ledger.funding", "ledger.categories",
+                "ledger.programmes", "ledger.comparisons", "ledger.funding", "ledger.categories", "ledger.compensation",
                 "ledger.certificate-claims", "ledger.certificate-commands", "ledger.erasures", "ledger.years",
             ])
         #expect(LedgerHearings.charges.bindings == [Charge.name, WithdrawCharge.name])

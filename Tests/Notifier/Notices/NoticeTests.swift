@@ -281,7 +281,7 @@ import Testing
         try await tell(1, .prolonged)
         try await school.withClient { client in
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
-            #expect(home.contains("Договор по программе «Плавание» продлён") && home.contains("/journal/contracts"))
+            #expect(home.contains("Договор по программе «Плавание» продлевается") && home.contains("/journal/contracts"))
             #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("Плавание"))
         }
         try await tell(2, .left)

@@ -34,8 +34,8 @@ struct WrittenOffDebt: Sendable, Record {
 
     /// Gives the schools their losses back from what a payment, just credited, has left on a leaver's account.
     static func cover(
-        from payment: ListedPayment, on number: String, by: UUID, in tx: borrowing Transaction, _ outbox: Outbox,
-        at now: Date
+        from payment: (partnerID: UUID, number: String, amount: Money), on number: String, by: UUID,
+        in tx: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
         guard let account = try tx.lockedAccount(.number(number), at: now), !account.isOpen else { return }
         var left: Money = min(payment.amount, account.available)
