@@ -108,7 +108,8 @@ import Testing
                 contacts: people.map {
                     Received(
                         ContactChanged(
-                            personID: $0, version: 1, email: "a@example.org", emailConfirmed: true, phone: nil, language: "ru",
+                            personID: $0, version: 1, email: "\($0.text)@example.org", emailConfirmed: true,
+                            phone: nil, language: "ru",
                             ended: false))
                 }, in: tx)
             try NotifierHearings.tell(words.remarks.map { Received($0) }, in: tx) {

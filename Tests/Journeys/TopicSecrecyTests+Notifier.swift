@@ -64,7 +64,9 @@ extension TopicSecrecyTests {
         let notices = Self.notices(walk, at: now)
         try await database.transaction { tx in
             let contacts = walk.adults.values.map { adult in
-                Received(ContactChanged(personID: adult, version: 1, email: "a@example.org", emailConfirmed: true, language: "ru"))
+                // An address of his own, for a shared one hears of each thing once.
+                let email = "\(adult.text)@example.org"
+                return Received(ContactChanged(personID: adult, version: 1, email: email, emailConfirmed: true, language: "ru"))
             }
             try NotifierHearings.remember(contacts: contacts, in: tx)
             // Each wants every alert at any hour, and the letter of the day.
