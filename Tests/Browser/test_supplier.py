@@ -20,7 +20,7 @@ def test_the_accountant_goes_from_the_act_to_a_payment_order_and_reverses_the_pa
     roubles = re.sub(r"\D", "", due.inner_text().split(",")[0])
     due.click()
     assert re.sub(r"\D", "", page.locator(".sums a").first.inner_text().split(",")[0]) == roubles
-    page.locator("main .filters").get_by_role("link", name="Поставщик", exact=True).click()
+    page.get_by_role("link", name="Оплата поставщику").click()
     payments = page.url
     page.get_by_role("link", name="Реквизиты").click()
     for side in ["Поставщик", "Плательщик"]:

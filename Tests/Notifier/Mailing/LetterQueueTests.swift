@@ -208,7 +208,7 @@ private final class TestClock: Sendable {
         #expect(try await before.takeOver(at: now) == 0)
         let server = try await MailServer("plain")
         #expect(try await school.delivery(server).sendWaiting { now }.sent == 2)
-        let taken = try await server.taken(2)
+        let taken = try await server.taken(2).sorted { $0.id < $1.id }
         #expect(taken.map(\.id) == ["<access.\(access.text)@school.test>", "<digest.2026-11-20.daily.\(person.text)@school.test>"])
         #expect(taken[0].parts["text/plain"]?.contains("https://school.test/way") == true)
         #expect(taken[1].unsubscribe == "<https://school.test/notifier/unsubscribe/\(token.text)>")
