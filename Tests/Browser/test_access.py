@@ -42,7 +42,8 @@ def test_what_is_wrong_at_registration_stands_beside_its_field(visitor, demo, gu
     # The browser finds these before anything is sent.
     register = page.get_by_role("button", name="Зарегистрироваться")
     register.click()
-    assert page.locator("input:invalid").evaluate_all("fields => fields.map(field => field.name)") == ["login", "repeated", "contact"]
+    assert page.locator("input:invalid").evaluate_all("fields => fields.map(field => field.name)") == ["login", "repeated"]
+    expect(page.get_by_label("Мобильный телефон или эл. почта")).to_have_attribute("aria-required", "true")
     expect(page.locator("[aria-invalid]")).to_have_count(0)
     page.locator("main form").evaluate("form => form.noValidate = true")
     register.click()
