@@ -17,6 +17,8 @@ public struct ChildRecord: Sendable, Hashable {
     public let pupilCode: String
     public let rosterNumber: String?
     public let hasLeft: Bool
+    /// Whether this is a member of staff at a till; only `Directory.staffAsBuyers` returns such records.
+    public internal(set) var isStaff: Bool = false
     /// What tells him from namesakes in the list that he was read with.
     public internal(set) var distinction: String?
 }

@@ -137,6 +137,7 @@ public struct Entitlement: Sendable {
 
     private func aboutChild(_ child: UUID, _ place: Place?, _ permission: Permission) -> Decision {
         if child == viewer.personID, viewer.isPupil, permission.pupil { return .allowed }
+        if child == viewer.personID, !viewer.isPupil, permission.staff, worksAtSchool { return .allowed }
         if let place, !place.hasLeft, hasRole(over: place, permission) { return .allowed }
         guard let grant = grant(for: child), isEnough(grant, for: permission) else { return .notFound }
         // The right came before the child himself did; in a moment his page is here.
@@ -169,6 +170,8 @@ public struct Entitlement: Sendable {
     }
 
     // MARK: - Roles
+
+    private var worksAtSchool: Bool { (rights?.roles ?? []).contains { !Role.ofMunicipalities.contains($0.role) } }
 
     private func hasRole(over place: Place, _ permission: Permission) -> Bool {
         (rights?.roles ?? []).contains { held in

@@ -42,6 +42,8 @@ public struct Permission: Sendable, Hashable {
     public let guardians: GuardianShare
     /// Whether a pupil holds it about himself.
     public let pupil: Bool
+    /// Whether a member of a school's staff holds it about himself, where a route names him in a child's place.
+    public let staff: Bool
     public let sharing: FamilySharing
     /// Whether anyone signed in holds it about himself.
     public let everyone: Bool
@@ -49,7 +51,7 @@ public struct Permission: Sendable, Hashable {
     init(
         _ name: String, topic: Topic? = nil, ownGroups: [Role] = [], ownClass: [Role] = [], wholeSchool: [Role] = [],
         guardians: GuardianShare = .none, pupil: Bool = false, sharing: FamilySharing = .childOnly,
-        everyone: Bool = false
+        everyone: Bool = false, staff: Bool = false
     ) {
         self.name = name
         self.topic = topic
@@ -58,6 +60,7 @@ public struct Permission: Sendable, Hashable {
             uniquingKeysWith: { $1 })
         self.guardians = guardians
         self.pupil = pupil
+        self.staff = staff
         self.sharing = sharing
         self.everyone = everyone
     }
@@ -157,8 +160,11 @@ extension Permission {
     /// AC-12: a charge was a mistake, says who paid or who sold.
     public static let askRefund = Permission(
         "askRefund", topic: .money, wholeSchool: [.cashier, .accountant], guardians: .granted)
-    /// AC-02: a parent pays with a bank card.
-    public static let topUpByCard = Permission("topUpByCard", topic: .money, guardians: .granted)
+    /// AC-02: a parent pays with a bank card, and a member of staff into his own account.
+    public static let topUpByCard = Permission("topUpByCard", topic: .money, guardians: .granted, staff: true)
+    /// A member of staff reads his own account for meals.
+    public static let seeOwnAccount = Permission(
+        "seeOwnAccount", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
     public static let seeTimetable = Permission(
         "seeTimetable", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff, guardians: .granted, pupil: true,
         sharing: .ofClass)
@@ -335,7 +341,7 @@ extension Permission {
     /// All of them: the tests walk it, so a new one is put here too.
     public static let all: [Permission] = [
         seeDiary, seeMarks, seeRemarks, seeAttendance, seeMeals, seePurchases, seeMoney, setLimit, topUpByCard, moveMoney, takeMoneyOut,
-        complainOfPurchases,
+        complainOfPurchases, seeOwnAccount,
         askRefund, seeRefunds, confirmRefund, manageSubsidies, seeCertificate, seeTimetable,
         seeMenu, seeHome, seeFeed, chooseAlerts, shareAccess, representChild, seeOneself, enterLessons, topUpAtDesk, sellAtTill,
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,

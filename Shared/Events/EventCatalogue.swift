@@ -41,7 +41,7 @@ public enum EventCatalogue {
                 PupilChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
-                CompensationChanged.self,
+                CompensationChanged.self, CashSaleChanged.self,
             ]),
         Publisher(
             service: "access",
@@ -90,7 +90,7 @@ public enum EventCatalogue {
             people.filter { $0 != PersonChanged.self } + [
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
-                CompensationChanged.self,
+                CompensationChanged.self, CashSaleChanged.self,
                 YearChangeChanged.self,
             ]
         ),

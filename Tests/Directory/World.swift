@@ -206,6 +206,9 @@ struct NaiveModel {
             if permission.everyone { reach.insert(.oneself) }
             for held in world.rights[viewer.personID]?.roles ?? [] {
                 reach.formUnion(Self.reach(of: held, by: viewer.personID, permission, in: world))
+                if permission.staff, !viewer.isPupil, Role.ofSchools.contains(held.role) {
+                    reach.insert(.child(viewer.personID))
+                }
             }
             if viewer.isPupil, permission.pupil {
                 reach.formUnion([.oneself, .child(viewer.personID)])

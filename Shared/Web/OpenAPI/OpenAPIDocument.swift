@@ -215,6 +215,7 @@ private struct Writer {
         case .legalOnly: holders.append("guardians named by the school")
         }
         if permission.pupil { holders.append("the pupil himself") }
+        if permission.staff { holders.append("a member of staff, about himself") }
         holders += permission.roles.map { "\($0.key.rawValue)\($0.value == .ownClass ? " of the class" : "")" }.sorted()
         let topic = permission.topic.map { " (topic \($0.rawValue))" } ?? ""
         return "Permission \(permission.name)\(topic): \(holders.joined(separator: ", "))."
