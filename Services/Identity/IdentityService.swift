@@ -89,7 +89,7 @@ import Web
         .of(ClassChanged.self) { try PeopleFacts.classes(.page(after: $1, limit: $2), in: $0) },
         .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page(after: $1, limit: $2), in: $0) },
         .of(PupilChanged.self, revision: 2) { try PeopleFacts.pupils(.page(after: $1, limit: $2), in: $0) },
-        .of(RightsChanged.self, revision: 2) { try PeopleFacts.rights(.page(after: $1, limit: $2), in: $0) },
+        .of(RightsChanged.self, revision: 3) { try PeopleFacts.rights(.page(after: $1, limit: $2), in: $0) },
         .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page(after: $1, limit: $2), in: $0) },
         .of(TransferChanged.self) { try TransferFacts.page(after: $1, limit: $2, in: $0) },
         .of(PupilOrderChanged.self) { try Orders.page(after: $1, limit: $2, in: $0) },

@@ -44,7 +44,7 @@ public enum DirectoryParts {
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: [], pupils: told.map(\.event.personID)), tx, outbox)
             }.needing(revision: 2),
-            rights(then: rightsChanged).needing(revision: 2),
+            rights(then: rightsChanged).needing(revision: 3),
             state(SigningKeyChanged.self, table: "directory_signing_key") { told, tx, _ in try Directory.apply(told, in: tx) },
             .batch(SessionEnded.self, neverSkip: true) { received, tx, _ in
                 try Directory.apply(ended: received.map(\.event), in: tx)

@@ -69,7 +69,7 @@ public struct Permission: Sendable, Hashable {
     var asksGroups: Bool { roles.values.contains(.ownGroups) }
 
     private static let heads: [Role] = [.deputyHead, .director]
-    private static let wholeStaff: [Role] = Role.ofSchools.filter { $0 != .classTeacher && $0 != .tutor }
+    private static let wholeStaff: [Role] = Role.ofSchools.filter { ![.classTeacher, .tutor, .employee].contains($0) }
 }
 
 // MARK: - What a family reads
@@ -318,6 +318,8 @@ extension Permission {
 
     /// Roles of staff, rules for signing in, the log of who changed what.
     public static let administer = Permission("administer", wholeSchool: [.curator, .director, .operatorOfSystem])
+    /// The list of what a school still has to set up, in counts.
+    public static let seeSchoolNeeds = Permission("seeSchoolNeeds", wholeSchool: [.curator, .director])
     /// What the families of a class have agreed to.
     public static let seeConsents = Permission(
         "seeConsents", ownClass: [.classTeacher], wholeSchool: heads + [.curator, .secretary, .socialPedagogue, .nurse])
@@ -361,7 +363,7 @@ extension Permission {
         seeProgrammes,
         chooseCourses,
         seeContracts,
-        announceVisitors, seeSchoolToday,
+        announceVisitors, seeSchoolToday, seeSchoolNeeds,
         keepOrders, changeYear, keepArchive, exportSchool,
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
         payCertificates,

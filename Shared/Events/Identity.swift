@@ -20,6 +20,8 @@ public enum Role: String, DescribedEnum {
     case gateGuard = "guard"
     case accountant
     case operatorOfSystem = "operator"
+    /// Works at the school and has a card, such as a cleaner; no permission names this role.
+    case employee
     /// Sets a municipality's terms of certificates, reads its reports and appoints its staff (уполномоченный орган, CE-1).
     case authorisedBody
     /// Issues and activates a municipality's certificates (держатель реестра, CE-1).

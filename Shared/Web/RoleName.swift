@@ -20,6 +20,7 @@ extension Role {
         case .gateGuard: "guard"
         case .accountant: "accountant"
         case .operatorOfSystem: "operator"
+        case .employee: "other staff"
         case .authorisedBody: "authorised body"
         case .registerKeeper: "register keeper"
         }

@@ -45,7 +45,7 @@ import Testing
         let all = RightsChanged(personID: .v7(), version: 1, roles: Role.allCases.map { RoleHeld(schoolID: place, role: $0) }, children: [])
         let written = try EventCoding.encoder.encode(all)
         let known = try EventCoding.decoder.decode(Earlier.self, from: written).roles.map(\.role)
-        #expect(known.count == 16 && known == Role.ofSchools.map(\.rawValue))
+        #expect(known.count == 16 && known == Role.ofSchools.dropLast().map(\.rawValue))
         #expect(try EventCoding.decoder.decode(RightsChanged.self, from: written).roles.map(\.role) == Role.allCases)
         let later = String(decoding: written, as: UTF8.self).replacingOccurrences(of: "authorisedBody", with: "mayor")
         #expect(

@@ -1,0 +1,40 @@
+// <section data-needs>: puts the lines of all services into one list, and shows it only while one of them is open.
+"use strict";
+for (const list of document.querySelectorAll("[data-needs='']")) {
+  // A page with several schools runs this once for each.
+  list.dataset.needs = "followed";
+  const places = [...list.querySelectorAll("[data-fragment]")];
+  const count = list.querySelector("[data-count]");
+  const draw = (selector, lines) => {
+    const wanted = document.createElement("ul");
+    wanted.append(...lines.map((line) => line.cloneNode(true)));
+    patch(list.querySelector(selector), wanted);
+  };
+  const show = () => {
+    // The list is drawn once all have answered, so that no line moves away under a finger.
+    if (places.some((place) => place.hasAttribute("aria-busy") && !place.firstElementChild)) return;
+    const lines = places.flatMap((place) => [...place.querySelectorAll("[data-need]")]);
+    lines.sort((one, other) => one.dataset.place - other.dataset.place);
+    const done = lines.filter((line) => "done" in line.dataset);
+    draw(".needs-open", lines.filter((line) => !done.includes(line)));
+    draw(".needs-done", done);
+    const figures = [done.length, lines.length];
+    const words = count.dataset.count.replace(/%@/g, () => figures.shift());
+    if (count.textContent !== words) count.textContent = words;
+    list.querySelector("[data-partly]").hidden = places.every((place) => place.firstElementChild);
+    list.hidden = done.length === lines.length;
+  };
+  for (const place of places) new MutationObserver(show).observe(place, { attributes: true, childList: true });
+  show();
+
+  // What was just saved reaches the other services in a moment; later the ticks come from colleagues and devices.
+  const ask = () => {
+    if (!document.hidden) places.filter((place) => !place.hasAttribute("aria-busy")).forEach(fill);
+  };
+  const askAfter = (seconds) => setTimeout(() => {
+    if (!list.hidden || places.some((place) => !place.firstElementChild)) ask();
+    askAfter(Math.min(seconds * 2, 30));
+  }, seconds * 1000);
+  askAfter(2);
+  document.addEventListener("visibilitychange", ask);
+}
