@@ -32,9 +32,9 @@ import Web
 
     /// What brings card payments forward; nil where none is configured, or wrongly.
     static func settle(_ parts: Parts) -> SettleCardPayment? {
-        guard let acquirer = ConfiguredAcquirer.openOrSay(parts) else { return nil }
+        guard let shops = ConfiguredAcquirer.shopsOrSay(parts) else { return nil }
         return SettleCardPayment(
-            database: parts.database, outbox: parts.outbox, acquirer: acquirer, publicAddress: parts.publicAddress,
+            database: parts.database, outbox: parts.outbox, shops: shops, publicAddress: parts.publicAddress,
             logger: parts.logger)
     }
 

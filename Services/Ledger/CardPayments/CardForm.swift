@@ -26,14 +26,15 @@ struct CardForm: Sendable {
             id: try await FormKey.cardPayment.of(form.form, child: child, visit, database), child: child,
             amount: amount,
             fee: Money(kopecks: Int64(form[CardInputs.fee] ?? 0)),
-            email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
+            email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID,
+            installationShop: settle.shops.installation?.number)
         do {
             let payment = try await database.transaction { try start.run(in: $0, at: visit.now) }
             if payment.state == .asked { try await settle.run(payment.id, at: visit.now) }
             return .seeOther(payment.path(goesToAcquirer: true))
         } catch let refusal as CardPaymentRefused {
             switch refusal {
-            case .noAccount, .notTaken: throw Problem.notFound
+            case .noAccount, .notTaken, .otherShop: throw Problem.notFound
             case .notAnAmount: throw FieldErrors(["amount": CardPage.sumWords(visit)])
             case .accountClosed: throw FieldErrors(["amount": visit.tr("The account is closed: the pupil has left the school.")])
             case .feeChanged: throw FieldErrors(["amount": visit.tr("The fee has changed. Look at the sum once more.")])

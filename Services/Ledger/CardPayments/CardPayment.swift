@@ -3,7 +3,8 @@ import Kernel
 import Postgres
 import Web
 
-/// An attempt to top up by card, as it stands.
+/// An attempt to top up one account by card or through СБП, as it stands. One payment for several children is a
+/// ``SharedPayment`` of such rows.
 struct CardPayment: Equatable, Sendable {
     /// What is known of it, and what follows. It goes forward only; a trigger refuses the rest.
     ///
@@ -38,6 +39,19 @@ struct CardPayment: Equatable, Sendable {
     let madeAt: Date
     /// The acquirer's name of the refund, of one that goes back because its account was closed.
     var refundID: String?
+    /// The number of the shop that took it; nil for the installation's, in rows that do not name it.
+    var shop: String?
+    /// The first row of a payment for several children; nil in a payment for one.
+    var orderID: UUID?
+    /// Whether it was asked for through СБП; once it is paid, whether it came that way.
+    var isBySBP: Bool = false
+    /// Whether a test shop took it, so that no money came.
+    var isTest: Bool = false
+    /// Why it ended without money.
+    var reason: String?
+
+    /// Whether the acquirer's payment has other children's money too, so that this row is only a part of it.
+    var isShared: Bool { orderID != nil }
 
     var total: Money { amount + fee }
     /// Of the transfer that it becomes.
@@ -46,13 +60,6 @@ struct CardPayment: Equatable, Sendable {
     var captureKey: UUID { .derived(from: id, "ledger.card.capture") }
     var cancelKey: UUID { .derived(from: id, "ledger.card.cancel") }
     var refundKey: UUID { .derived(from: id, "ledger.card.refund") }
-
-    /// What is asked of the acquirer; the same whenever it is asked again.
-    func order(returnTo publicAddress: String, accountNumber: String) -> CardOrder {
-        CardOrder(
-            id: id, total: total, description: "Пополнение лицевого счёта \(accountNumber)",
-            returnAddress: publicAddress + path, receipt: receipt)
-    }
 
     /// The page that says how it stands.
     var path: String { path(goesToAcquirer: false) }
@@ -69,7 +76,9 @@ extension CardPayment: Record {
             id: row["id"], accountID: row["account_id"], child: row["person_id"], schoolID: row["school_id"], by: row["by_id"],
             amount: row["amount"], fee: row["fee"], receipt: row["receipt", as: JSON<CardReceipt>?.self]?.value,
             state: CardPayment.State(rawValue: row["state"]) ?? .disputed, acquirerID: row["acquirer_id"], payAt: row["pay_at"],
-            card: row["card"], asks: row["asks"], askedAt: row["asked_at"], madeAt: row["made_at"], refundID: row["refund_id"])
+            card: row["card"], asks: row["asks"], askedAt: row["asked_at"], madeAt: row["made_at"], refundID: row["refund_id"],
+            shop: row["shop"], orderID: row["order_id"], isBySBP: row["by_sbp"], isTest: row["is_test"],
+            reason: row["reason"])
     }
 }
 
@@ -83,6 +92,7 @@ struct WaitingCardPayment: Equatable, Sendable {
 /// Which payment to read.
 enum CardPaymentKey {
     case id(UUID)
+    /// Of a payment for several children it finds the first row.
     case acquirer(String)
 }
 
@@ -103,7 +113,7 @@ extension Transaction {
         let condition: SQL =
             switch key {
             case .id(let id): "id = \(id)"
-            case .acquirer(let id): "acquirer_id = \(id)"
+            case .acquirer(let id): "acquirer_id = \(id) and (order_id is null or order_id = id)"
             }
         let lock: SQL = isLocked ? "for update" : ""
         return try record("\(Self.cardPaymentRows) where \(condition) \(lock)", as: CardPayment.self)
@@ -116,9 +126,20 @@ extension Transaction {
         return Dictionary(payments.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
     }
 
+    /// The acquirer's payment that a row belongs to, with all its rows; nil when there is no such row.
+    func sharedPayment(of id: UUID, isLocked: Bool = false) throws -> SharedPayment? {
+        let lock: SQL = isLocked ? "for update" : ""
+        let rows: [CardPayment] = try records(
+            """
+            \(Self.cardPaymentRows)
+            where id = \(id) or order_id = (select order_id from card_payment where id = \(id)) order by id \(lock)
+            """, as: CardPayment.self)
+        return SharedPayment(rows)
+    }
+
     private static let cardPaymentRows: SQL = """
         select id, account_id, person_id, school_id, by_id, amount, fee, receipt, state, acquirer_id, pay_at, card,
-            asks, asked_at, made_at, refund_id
+            asks, asked_at, made_at, refund_id, shop, order_id, by_sbp, is_test, reason
         from card_payment
         """
 }

@@ -96,7 +96,7 @@ struct AskCardRefund {
         guard amount > .zero, amount <= most else { throw CardRefundRefused.tooMuch(most) }
         let total = CardRules.back(amount, of: left, fee: payment.fee)
         // With the whole payment the acquirer repeats its receipt by itself, and wants no other.
-        let receipt = total == payment.total ? nil : try receipt(account, in: transaction)
+        let receipt = total == payment.total && !payment.isShared ? nil : try receipt(account, in: transaction)
         let isNew = try transaction.execute(
             """
             insert into card_refund (id, payment_id, account_id, school_id, amount, total, reason, receipt, asked_by, asked_at, ask_at)

@@ -7,6 +7,8 @@ enum CardRules {
     static let most = Money(kopecks: 1_500_000)
     /// How many payments of one account may wait for the payer at a time, whoever began them: beyond that somebody only begins.
     static let mostOpen = 5
+    /// How many children one payment may be for: their accounts' numbers must fit into a receipt's line.
+    static let mostChildren: Int = 6
     /// The sums that most people choose.
     static let presets = [Money(kopecks: 20_000), Money(kopecks: 50_000), Money(kopecks: 100_000), Money(kopecks: 200_000)]
 

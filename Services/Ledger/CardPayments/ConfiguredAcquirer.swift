@@ -17,6 +17,13 @@ enum ConfiguredAcquirer {
         Setting(
             "acquirer.capturesAtOnce", "whether money is taken at once; else it is held on the card until the account was looked at",
             .flag, default: "true"),
+        Setting(
+            "acquirer.isTrial", "whether this installation is a trial: test shops are accepted, and pages say so", .flag,
+            default: "false"),
+        Setting(
+            "secrets.key", "any long random text: it seals the secrets of schools' shops; without it they have none",
+            isSecret: true),
+        Setting("secrets.previousKey", "what secrets.key was before it was rotated", isSecret: true),
     ]
 
     /// - Returns: nil when no cards are wanted.
@@ -29,6 +36,12 @@ enum ConfiguredAcquirer {
         guard !secret.isEmpty else { throw Misconfigured(description: "acquirer.shop is given, acquirer.secret is not") }
         // The header of HTTP Basic parts the two by the first colon.
         guard !shop.contains(":") else { throw Misconfigured(description: "acquirer.shop is a number, not «\(shop)»") }
+        return YooKassa(
+            address: try address(configuration), shop: shop, secret: secret,
+            capturesAtOnce: configuration.bool(forKey: "acquirer.capturesAtOnce", default: true))
+    }
+
+    private static func address(_ configuration: ConfigReader) throws(Misconfigured) -> String {
         var address = (configuration.string(forKey: "acquirer.address") ?? "").trimmed
         while address.hasSuffix("/") { address.removeLast() }
         guard let parts = URLComponents(string: address), let host = parts.host, !host.isEmpty, parts.query == nil,
@@ -37,15 +50,30 @@ enum ConfiguredAcquirer {
             throw Misconfigured(
                 description: "acquirer.address must be an https address, or http on this machine, not «\(address)»: the secret goes there")
         }
-        return YooKassa(
-            address: address, shop: shop, secret: secret,
-            capturesAtOnce: configuration.bool(forKey: "acquirer.capturesAtOnce", default: true))
+        return address
+    }
+
+    /// The installation's shop and the way to those of schools.
+    ///
+    /// - Returns: nil when there can be neither.
+    static func shops(_ configuration: ConfigReader) throws(Misconfigured) -> CardShops? {
+        let own: YooKassa? = try open(configuration)
+        let key: String = configuration.string(forKey: "secrets.key", isSecret: true) ?? ""
+        guard own != nil || !key.isEmpty else { return nil }
+        let address: String = try address(configuration)
+        let capturesAtOnce: Bool = configuration.bool(forKey: "acquirer.capturesAtOnce", default: true)
+        let previousKey: String = configuration.string(forKey: "secrets.previousKey", isSecret: true) ?? ""
+        return CardShops(
+            installation: own.map { CardShop(number: $0.shop, acquirer: $0, isInstallations: true) },
+            secrets: key.isEmpty ? nil : ShopSecrets(key: key, previousKey: previousKey),
+            isTrial: configuration.bool(forKey: "acquirer.isTrial", default: false),
+            connect: { YooKassa(address: address, shop: $0, secret: $1, capturesAtOnce: capturesAtOnce) })
     }
 
     /// The same for serving: what is wrong is said in the log and by `check`, and the other ways to pay stay open.
-    static func openOrSay(_ parts: Parts) -> YooKassa? {
+    static func shopsOrSay(_ parts: Parts) -> CardShops? {
         do {
-            return try open(parts.configuration)
+            return try shops(parts.configuration)
         } catch {
             parts.logger.error("bank cards are not taken", metadata: ["error": "\(error)"])
             return nil

@@ -10,7 +10,7 @@ import Postgres
 struct SettleCardRefund: Sendable {
     let database: Database
     let outbox: Outbox
-    let acquirer: any Acquirer
+    let shops: CardShops
     let logger: Logger
 
     /// - Returns: how it stands afterwards; nil when there is none.
@@ -50,14 +50,15 @@ struct SettleCardRefund: Sendable {
 
     /// - Returns: nil when the payment has no name at the acquirer.
     private func ask(about refund: CardRefund, at now: Date) async throws -> AskAcquirerForRefund.Answer? {
-        let (payment, refunds) = try await database.read { tx in
-            (try tx.cardPayment(.id(refund.paymentID))?.acquirerID, try tx.cardRefunds(of: [refund.paymentID]))
-        }
-        guard let payment else { return nil }
+        guard let shared = try await database.read({ try $0.sharedPayment(of: refund.paymentID) }),
+            let payment = shared.first.acquirerID
+        else { return nil }
+        let acquirer = try await database.read { try shops.shop(of: shared.first, in: $0) }.acquirer
+        let refunds = try await database.read { try $0.cardRefunds(of: shared.ids) }
         let question = AskAcquirerForRefund(
             acquirer: acquirer, payment: payment, amount: refund.total, reason: refund.reason, receipt: refund.receipt, key: refund.id,
             since: refund.askedAt, asks: refund.asks,
-            others: Set(refunds.filter { $0.id != refund.id }.compactMap(\.acquirerID)))
+            others: Set(refunds.filter { $0.id != refund.id }.compactMap(\.acquirerID) + shared.rows.compactMap(\.refundID)))
         guard let known = refund.acquirerID else { return try await question.run(at: now) }
         do {
             return .told(try await acquirer.refund(known))
