@@ -21,10 +21,12 @@ public struct BankDetailsChanged: VersionedEvent {
     /// In which payment codes are written, as `windows-1251`; none is `utf-8`.
     public let encoding: String?
     public let ended: Bool
+    /// Who has just entered them on a page; none for the operator's command, and when they are told again.
+    public var changedBy: UUID?
 
     public init(
         schoolID: UUID, version: Int64, payee: String, account: String, bank: String, bic: String, correspondent: String,
-        inn: String? = nil, kpp: String? = nil, encoding: String? = nil, ended: Bool = false
+        inn: String? = nil, kpp: String? = nil, encoding: String? = nil, ended: Bool = false, changedBy: UUID? = nil
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -37,6 +39,7 @@ public struct BankDetailsChanged: VersionedEvent {
         self.kpp = kpp
         self.encoding = encoding
         self.ended = ended
+        self.changedBy = changedBy
     }
 
     public var aggregate: UUID { schoolID }
@@ -45,6 +48,6 @@ public struct BankDetailsChanged: VersionedEvent {
         BankDetailsChanged(
             schoolID: Example.school, version: 3, payee: "ООО «Школьное питание»", account: "40702810500000000001",
             bank: "ПАО Сбербанк", bic: "044525225", correspondent: "30101810400000000225", inn: "7707083893", kpp: "770701001",
-            encoding: "windows-1251", ended: false)
+            encoding: "windows-1251", ended: false, changedBy: Example.teacher)
     }
 }

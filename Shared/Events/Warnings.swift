@@ -2,6 +2,7 @@ public import Foundation
 import Kernel
 
 /// Somebody has entered or changed the bank details on a school's payment orders: the supplier's, or its own as the payer.
+/// With `isShop`, he has changed the acquirer's shop that takes families' payments.
 public struct SupplyAccountChanged: Event {
     public static let name = "ledger.supply-account.changed.v1"
 
@@ -13,8 +14,14 @@ public struct SupplyAccountChanged: Event {
     public let accountEnding: String
     public let changedBy: UUID
     public let at: Date
+    /// True when it is the shop: then the digits are the last of the shop's number.
+    public let isShop: Bool?
 
-    public init(changeID: UUID, schoolID: UUID, isSupplier: Bool, accountEnding: String, changedBy: UUID, at: Date) {
+    public init(
+        changeID: UUID, schoolID: UUID, isSupplier: Bool, accountEnding: String, changedBy: UUID, at: Date,
+        isShop: Bool? = nil
+    ) {
+        self.isShop = isShop
         self.changeID = changeID
         self.schoolID = schoolID
         self.isSupplier = isSupplier
@@ -28,7 +35,7 @@ public struct SupplyAccountChanged: Event {
     public static var example: SupplyAccountChanged {
         SupplyAccountChanged(
             changeID: Example.digest, schoolID: Example.school, isSupplier: true, accountEnding: "0001", changedBy: Example.teacher,
-            at: Example.moment)
+            at: Example.moment, isShop: false)
     }
 }
 

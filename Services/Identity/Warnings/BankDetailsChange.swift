@@ -11,6 +11,7 @@ struct BankDetailsChange: Sendable {
         case supplier = "account of the supplier"
         case payer = "account that pays the supplier"
         case topUps = "account for parents' payments"
+        case shop = "shop for online payments"
     }
 
     /// The URL of the audit log, filtered to changes of bank details.
@@ -38,20 +39,24 @@ struct BankDetailsChange: Sendable {
 
 extension BankDetailsChange {
     init(_ event: SupplyAccountChanged) {
+        let account: Account = event.isShop == true ? .shop : event.isSupplier ? .supplier : .payer
         self.init(
-            id: event.changeID, school: event.schoolID, account: event.isSupplier ? .supplier : .payer, ending: event.accountEnding,
+            id: event.changeID, school: event.schoolID, account: account, ending: event.accountEnding,
             by: event.changedBy, at: event.at)
     }
 
-    /// Creates the change if the details replace different stored ones; first-seen details may be a mere republication.
+    /// Creates the change if the details replace different stored ones, or are the first that somebody entered on a
+    /// page; other first-seen details may be a mere republication.
     init?(_ details: BankDetailsChanged, version: Int64, now: Date, in transaction: borrowing Transaction) throws {
         let differs = try transaction.first(
             """
-            select (payee, inn, account, bic, correspondent)
+            select version < \(version) and (payee, inn, account, bic, correspondent)
                 is distinct from (\(details.payee), \(details.inn), \(details.account), \(details.bic), \(details.correspondent))
-            from bank_details where school_id = \(details.schoolID) and version < \(version)
+            from bank_details where school_id = \(details.schoolID)
             """, as: Bool.self)
-        guard differs == true else { return nil }
-        self.init(id: .v7(at: now), school: details.schoolID, account: .topUps, ending: String(details.account.suffix(4)), by: nil, at: now)
+        guard differs ?? (details.changedBy != nil) else { return nil }
+        self.init(
+            id: .v7(at: now), school: details.schoolID, account: .topUps, ending: String(details.account.suffix(4)),
+            by: details.changedBy, at: now)
     }
 }

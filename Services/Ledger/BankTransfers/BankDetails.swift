@@ -53,7 +53,7 @@ extension Transaction {
     }
 
     /// Keeps a school's details and tells the others.
-    func set(_ details: BankDetails, of schoolID: UUID, _ outbox: Outbox, at now: Date) throws {
+    func set(_ details: BankDetails, of schoolID: UUID, by: UUID? = nil, _ outbox: Outbox, at now: Date) throws {
         try execute(
             """
             insert into bank_details (school_id, payee, account, bank, bic, correspondent, inn, kpp, encoding, changed_at)
@@ -64,7 +64,10 @@ extension Transaction {
                 correspondent = excluded.correspondent, inn = excluded.inn, kpp = excluded.kpp, encoding = excluded.encoding,
                 changed_at = excluded.changed_at, version = bank_details.version + 1
             """)
-        try outbox.publish(bankDetails("school_id = \(schoolID)"), in: self)
+        for var changed in try bankDetails("school_id = \(schoolID)") {
+            changed.changedBy = by
+            try outbox.publish(changed, in: self)
+        }
     }
 
     /// As the others hear of them, in the order of schools, for republishing.

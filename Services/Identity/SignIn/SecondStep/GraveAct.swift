@@ -10,6 +10,8 @@ enum GraveAct {
         case ("supplier", "details"): "Save the bank details"
         case ("supplier", "payments"): "Record the payment to the supplier"
         case ("certificate-registers", "details"): "Save the bank details"
+        case ("paying-in", "details"): "Save the bank details"
+        case ("paying-in", "shop"), ("paying-in", "removal"): "Change where online payments go"
         case ("payouts", "order"), ("providers", "orders"): "Save the payment order"
         case ("payouts", "payment"), ("certificate-registers", "payments"): "Record the payment"
         case ("cash-outs", "payment"): "Pay out the cash"
