@@ -32,7 +32,7 @@ public enum EventCatalogue {
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
-                MealsRecounted.self,
+                MealsRecounted.self, AutoTopUpStepped.self,
             ]),
         Publisher(
             service: "canteen",
@@ -41,7 +41,7 @@ public enum EventCatalogue {
                 PupilChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
-                CompensationChanged.self, CashSaleChanged.self,
+                CompensationChanged.self, CashSaleChanged.self, DebitWarningQueued.self,
             ]),
         Publisher(
             service: "access",
@@ -59,7 +59,7 @@ public enum EventCatalogue {
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self,
             ]),
-        Publisher(service: "notifier", facts: [DigestSent.self, NotifierFollowedYear.self]),
+        Publisher(service: "notifier", facts: [DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self]),
     ]
 
     public static let commands: [CommandRoute] = [
@@ -90,7 +90,7 @@ public enum EventCatalogue {
             people.filter { $0 != PersonChanged.self } + [
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
-                CompensationChanged.self, CashSaleChanged.self,
+                CompensationChanged.self, CashSaleChanged.self, DebitWarningQueued.self,
                 YearChangeChanged.self,
             ]
         ),
@@ -131,7 +131,7 @@ public enum EventCatalogue {
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
-                MealEntitlementEnding.self, MealsRecounted.self,
+                MealEntitlementEnding.self, MealsRecounted.self, AutoTopUpStepped.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
             ]
