@@ -5,6 +5,8 @@ import Kernel
 ///
 /// Everything that changes something carries a key of idempotence: asked again with the same key, it is done once.
 protocol Acquirer: Sendable {
+    /// What the shop is, as the acquirer knows it.
+    func me() async throws(AcquirerFailure) -> AcquirerShop
     /// Asks for a payment that the payer then makes on the acquirer's page.
     func create(_ order: CardOrder) async throws(AcquirerFailure) -> AcquirerPayment
     /// What became of it.
@@ -22,6 +24,32 @@ protocol Acquirer: Sendable {
     func refund(_ id: String) async throws(AcquirerFailure) -> AcquirerRefund
     /// All refunds of a payment.
     func refunds(of payment: String) async throws(AcquirerFailure) -> [AcquirerRefund]
+
+    /// Asks the payer to save a card or СБП without paying; he agrees on the acquirer's page.
+    func saveMethod(
+        _ way: PaymentWay, returnAddress: String, key: UUID
+    ) async throws(AcquirerFailure) -> AcquirerMethod
+    /// What became of that.
+    func method(_ id: String) async throws(AcquirerFailure) -> AcquirerMethod
+    /// Takes money by a saved method, without the payer. The answer may be `pending`.
+    func debit(_ debit: CardDebit) async throws(AcquirerFailure) -> AcquirerPayment
+
+    /// Asks for the receipt that offsets a payment's advance by what was given for it.
+    func offset(_ offset: AdvanceOffset) async throws(AcquirerFailure) -> AcquirerReceipt
+    /// All receipts of a payment, without those of its refunds.
+    func receipts(of payment: String) async throws(AcquirerFailure) -> [AcquirerReceipt]
+
+    /// A page of the shop's payments that were begun in a span of time, newest first.
+    /// - Parameter cursor: `next` of the page before; nil for the first.
+    func payments(
+        in span: Range<Date>, cursor: String?
+    ) async throws(AcquirerFailure) -> AcquirerList<AcquirerPayment>
+    /// The same of refunds, whoever asked for them.
+    func refunds(in span: Range<Date>, cursor: String?) async throws(AcquirerFailure) -> AcquirerList<AcquirerRefund>
+    /// The same of receipts.
+    func receipts(
+        in span: Range<Date>, cursor: String?
+    ) async throws(AcquirerFailure) -> AcquirerList<AcquirerReceipt>
 }
 
 /// What is asked of the acquirer.
@@ -34,6 +62,10 @@ struct CardOrder: Equatable, Sendable {
     /// Where the payer comes back to.
     let returnAddress: String
     let receipt: CardReceipt?
+    /// Nil lets the payer choose on the acquirer's page.
+    var way: PaymentWay?
+    /// Whether the way of paying is saved for debits; nil says nothing of it.
+    var savesMethod: Bool?
 }
 
 /// What a receipt by 54-ФЗ says: one line, an advance. The address is kept until the payment has ended, and no longer.
@@ -64,7 +96,7 @@ enum ReceiptMode: String, CaseIterable, Codable, Sendable {
 
 /// A payment as the acquirer tells it.
 struct AcquirerPayment: Equatable, Sendable {
-    enum Status: String, Sendable {
+    enum Status: String, Decodable, Sendable {
         case pending
         /// The money is held on the card.
         case waitingForCapture = "waiting_for_capture"
@@ -72,17 +104,26 @@ struct AcquirerPayment: Equatable, Sendable {
     }
 
     let id: String
-    let status: Status
+    var status: Status
     /// In roubles; nil when it is another currency or none.
-    let total: Money?
+    var total: Money?
     /// Ours, as we told it.
     let order: UUID?
     /// Where the payer goes; nil once he need not.
-    let payAt: String?
+    var payAt: String?
     /// The last four digits of the card.
-    let card: String?
+    var card: String?
     /// Why it was cancelled.
-    let reason: String?
+    var reason: String?
+    /// Whether a test shop made it: no money has moved.
+    var isTest: Bool = false
+    /// What has gone back, whoever asked for it.
+    var refunded: Money = .zero
+    /// What became of its receipt; nil where none is made.
+    var receipt: AcquirerReceipt.Status?
+    /// How it was paid; nil until the payer has chosen.
+    var method: AcquirerMethod?
+    var madeAt: Date?
 }
 
 /// A refund as the acquirer tells it.
@@ -90,11 +131,15 @@ struct AcquirerRefund: Equatable, Sendable {
     enum Status: String, Sendable { case pending, succeeded, canceled }
 
     let id: String
-    let status: Status
-    let reason: String?
+    var status: Status
+    var reason: String?
     /// In roubles; nil when it is another currency or none.
     var amount: Money?
     var madeAt: Date?
+    /// The acquirer's ID of the payment.
+    var payment: String?
+    /// What became of its receipt; nil where none is made.
+    var receipt: AcquirerReceipt.Status?
 }
 
 /// Why the acquirer gave no answer that counts.
@@ -103,7 +148,7 @@ enum AcquirerFailure: Error, Equatable, Sendable, CustomStringConvertible {
     case unknown(String)
     /// Our shop or secret is not accepted: nothing is decided by it, and the operator must look.
     case notTrusted(String)
-    /// It was not done and will not be.
+    /// It was not done and will not be. The code `forbidden` says that the secret is right and the shop may not do it.
     case refused(code: String, String)
     /// There is no such payment.
     case notFound
@@ -111,11 +156,14 @@ enum AcquirerFailure: Error, Equatable, Sendable, CustomStringConvertible {
     /// Whether the question that was answered so has changed nothing.
     var isRefusal: Bool { if case .unknown = self { false } else { true } }
 
+    /// Whether the shop lacks a permission, which the acquirer's manager gives.
+    var isForbidden: Bool { code == "forbidden" }
+
     /// In a word, for whoever asked.
     var code: String {
         switch self {
         case .refused(let code, _): code
-        case .notTrusted(let code): code
+        case .notTrusted: "invalid_credentials"
         case .notFound: "not_found"
         case .unknown: "no_answer"
         }

@@ -16,20 +16,24 @@ struct YooKassa: Acquirer {
     var capturesAtOnce = true
     var timeout = Duration.seconds(10)
 
-    private static let mostBytes = 1 << 18
+    private static let mostBytes = 1 << 21
     // A name of plain letters is one.
     private static let keyOfIdempotence = HTTPField.Name("Idempotence-Key")!
 
+    func me() async throws(AcquirerFailure) -> AcquirerShop { try await get("/me", Me.self).told }
+
     func create(_ order: CardOrder) async throws(AcquirerFailure) -> AcquirerPayment {
+        // СБП has one stage only.
         let body = NewPayment(
-            amount: Amount(order.total), capture: capturesAtOnce,
-            confirmation: .init(type: "redirect", return_url: order.returnAddress), description: order.description,
-            metadata: ["order": order.id.text], receipt: order.receipt.map { Receipt($0, order.total) })
+            amount: Amount(order.total), capture: capturesAtOnce || order.way == .sbp,
+            confirmation: Redirect(return_url: order.returnAddress), description: order.description,
+            metadata: ["order": order.id.text], receipt: order.receipt.map { Receipt($0, order.total) },
+            payment_method_data: order.way.map { NewMethod(type: $0) }, save_payment_method: order.savesMethod)
         return try await send(.post, "/payments", body, key: order.id, Payment.self).told
     }
 
     func payment(_ id: String) async throws(AcquirerFailure) -> AcquirerPayment {
-        try await send(.get, "/payments/\(Self.escaped(id))", Nothing?.none, key: nil, Payment.self).told
+        try await get("/payments/\(Self.escaped(id))", Payment.self).told
     }
 
     func capture(_ id: String, amount: Money, key: UUID) async throws(AcquirerFailure) -> AcquirerPayment {
@@ -50,12 +54,66 @@ struct YooKassa: Acquirer {
     }
 
     func refund(_ id: String) async throws(AcquirerFailure) -> AcquirerRefund {
-        try await send(.get, "/refunds/\(Self.escaped(id))", Nothing?.none, key: nil, Refund.self).told
+        try await get("/refunds/\(Self.escaped(id))", Refund.self).told
     }
 
     func refunds(of payment: String) async throws(AcquirerFailure) -> [AcquirerRefund] {
-        try await send(.get, "/refunds?payment_id=\(Self.escaped(payment))&limit=100", Nothing?.none, key: nil, Refunds.self)
-            .items.map(\.told)
+        try await get("/refunds?payment_id=\(Self.escaped(payment))&limit=100", List<Refund>.self).items.map(\.told)
+    }
+
+    func saveMethod(
+        _ way: PaymentWay, returnAddress: String, key: UUID
+    ) async throws(AcquirerFailure) -> AcquirerMethod {
+        let body = NewMethod(type: way, confirmation: Redirect(return_url: returnAddress))
+        return try await send(.post, "/payment_methods", body, key: key, Method.self).told
+    }
+
+    func method(_ id: String) async throws(AcquirerFailure) -> AcquirerMethod {
+        try await get("/payment_methods/\(Self.escaped(id))", Method.self).told
+    }
+
+    func debit(_ debit: CardDebit) async throws(AcquirerFailure) -> AcquirerPayment {
+        let body = NewPayment(
+            amount: Amount(debit.total), capture: true, description: debit.description,
+            metadata: ["order": debit.id.text], receipt: debit.receipt.map { Receipt($0, debit.total) },
+            payment_method_id: debit.method)
+        return try await send(.post, "/payments", body, key: debit.id, Payment.self).told
+    }
+
+    func offset(_ offset: AdvanceOffset) async throws(AcquirerFailure) -> AcquirerReceipt {
+        try await send(.post, "/receipts", NewOffset(offset), key: offset.id, MadeReceipt.self).told
+    }
+
+    func receipts(of payment: String) async throws(AcquirerFailure) -> [AcquirerReceipt] {
+        try await get("/receipts?payment_id=\(Self.escaped(payment))&limit=100", List<MadeReceipt>.self)
+            .items.map(\.told).filter { $0.refund == nil }
+    }
+
+    func payments(
+        in span: Range<Date>, cursor: String?
+    ) async throws(AcquirerFailure) -> AcquirerList<AcquirerPayment> {
+        try await get("/payments?\(Self.query(span, cursor))", List<Payment>.self).told(\.told)
+    }
+
+    func refunds(in span: Range<Date>, cursor: String?) async throws(AcquirerFailure) -> AcquirerList<AcquirerRefund> {
+        try await get("/refunds?\(Self.query(span, cursor))", List<Refund>.self).told(\.told)
+    }
+
+    func receipts(
+        in span: Range<Date>, cursor: String?
+    ) async throws(AcquirerFailure) -> AcquirerList<AcquirerReceipt> {
+        try await get("/receipts?\(Self.query(span, cursor))", List<MadeReceipt>.self).told(\.told)
+    }
+
+    private static func query(_ span: Range<Date>, _ cursor: String?) -> String {
+        "created_at.gte=\(escaped(span.lowerBound.iso8601))&created_at.lt=\(escaped(span.upperBound.iso8601))"
+            + "&limit=100" + (cursor.map { "&cursor=\(escaped($0))" } ?? "")
+    }
+
+    private func get<Answer: Decodable & Sendable>(
+        _ path: String, _ type: Answer.Type
+    ) async throws(AcquirerFailure) -> Answer {
+        try await send(.get, path, Nothing?.none, key: nil, type)
     }
 
     /// Only what an id of the acquirer may hold goes into an address.
@@ -63,8 +121,8 @@ struct YooKassa: Acquirer {
         id.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union(CharacterSet(charactersIn: "-"))) ?? ""
     }
 
-    /// What their answers mean: 200 is done; 401 and 403 speak of us and not of the payment; any other 4xx but 429 was not and will not be; all else, no answer too, is not
-    /// known, and is asked again with the same key and body.
+    /// What their answers mean: 200 is done; 401 speaks of us and not of the payment; any other 4xx but 408 and 429 was
+    /// not and will not be; all else, no answer too, is not known, and is asked again with the same key and body.
     private func send<Answer: Decodable & Sendable>(
         _ method: HTTPRequest.Method, _ path: String, _ body: (some Encodable)?, key: UUID?, _ type: Answer.Type
     ) async throws(AcquirerFailure) -> Answer {
@@ -89,148 +147,25 @@ struct YooKassa: Acquirer {
         } catch {
             throw .unknown("no answer from the acquirer: \(error)")
         }
-        switch status {
-        case 200:
-            guard let answer = try? JSONDecoder().decode(type, from: data) else {
-                throw .unknown("the acquirer answers something that cannot be read")
-            }
-            return answer
-        case 404: throw .notFound
-        case 401, 403: throw .notTrusted((try? JSONDecoder().decode(Refusal.self, from: data))?.code ?? "\(status)")
+        guard status == 200 else { throw Self.failure(status, try? JSONDecoder().decode(Refusal.self, from: data)) }
+        guard let answer = try? JSONDecoder().decode(type, from: data) else {
+            throw .unknown("the acquirer answers something that cannot be read")
+        }
+        return answer
+    }
+
+    /// The words end with the error's ID, which the acquirer's support asks for.
+    private static func failure(_ status: Int, _ refusal: Refusal?) -> AcquirerFailure {
+        func words(_ parts: String?...) -> String {
+            (parts + [refusal?.id.map { "error \($0)" }]).compactMap(\.self).joined(separator: "; ")
+        }
+        return switch status {
+        case 404: .notFound
+        case 401: .notTrusted(words(refusal?.code ?? "401"))
+        case 403: .refused(code: "forbidden", words(refusal?.description))
         case 400..<500 where status != 429 && status != 408:
-            let refusal = try? JSONDecoder().decode(Refusal.self, from: data)
-            throw .refused(
-                code: refusal?.code ?? "\(status)",
-                [refusal?.description, refusal?.parameter].compactMap(\.self).joined(separator: "; "))
-        default: throw .unknown("the acquirer answers \(status)")
+            .refused(code: refusal?.code ?? "\(status)", words(refusal?.description, refusal?.parameter))
+        default: .unknown(words("the acquirer answers \(status)"))
         }
-    }
-}
-
-// MARK: - As they write it
-
-extension YooKassa {
-    struct Amount: Codable, Sendable {
-        let value: String
-        let currency: String
-
-        /// Always with kopecks: `100.00`.
-        init(_ money: Money) {
-            value = "\(money)"
-            currency = "RUB"
-        }
-
-        var money: Money? { currency == "RUB" ? PartnerWords.amount(value) : nil }
-    }
-
-    private struct Nothing: Encodable {}
-
-    private struct NewPayment: Encodable {
-        struct Confirmation: Encodable {
-            let type: String
-            let return_url: String
-        }
-        let amount: Amount
-        let capture: Bool
-        let confirmation: Confirmation
-        let description: String
-        let metadata: [String: String]
-        let receipt: Receipt?
-    }
-
-    private struct Capture: Encodable { let amount: Amount }
-
-    private struct NewRefund: Encodable {
-        let payment_id: String
-        let amount: Amount
-        let description: String
-        let receipt: Receipt?
-    }
-
-    /// One line: what is put on the account pays for meals later.
-    private struct Receipt: Encodable {
-        struct Customer: Encodable { let email: String }
-        struct Item: Encodable {
-            let description: String
-            let quantity: String
-            let amount: Amount
-            let vat_code: Int
-            let payment_mode: String
-            let payment_subject: String
-            let measure: String?
-        }
-        let customer: Customer
-        let tax_system_code: Int
-        let items: [Item]
-
-        init(_ receipt: CardReceipt, _ total: Money) {
-            customer = Customer(email: receipt.email)
-            tax_system_code = receipt.taxSystem
-            items = [
-                Item(
-                    description: String(receipt.line.prefix(128)), quantity: "1.0", amount: Amount(total), vat_code: receipt.vat,
-                    payment_mode: (receipt.mode ?? .advance).rawValue, payment_subject: "payment",
-                    // A receipt that was asked for before there was a choice is sent again as it was, to the byte.
-                    measure: receipt.mode == nil ? nil : "piece")
-            ]
-        }
-    }
-
-    private struct Payment: Decodable, Sendable {
-        struct Confirmation: Decodable, Sendable { let confirmation_url: String? }
-        struct Method: Decodable, Sendable {
-            struct Card: Decodable, Sendable { let last4: String? }
-            let card: Card?
-        }
-        struct Cancellation: Decodable, Sendable { let reason: String? }
-        let id: String
-        let status: AcquirerStatus
-        let amount: Amount
-        let metadata: [String: String]?
-        let confirmation: Confirmation?
-        let payment_method: Method?
-        let cancellation_details: Cancellation?
-
-        var told: AcquirerPayment {
-            AcquirerPayment(
-                id: id, status: status.value, total: amount.money, order: metadata?["order"].flatMap(UUID.init(uuidString:)),
-                payAt: confirmation?.confirmation_url, card: payment_method?.card?.last4, reason: cancellation_details?.reason)
-        }
-    }
-
-    private struct AcquirerStatus: Decodable, Sendable {
-        let value: AcquirerPayment.Status
-
-        init(from decoder: any Decoder) throws {
-            let text = try decoder.singleValueContainer().decode(String.self)
-            guard let value = AcquirerPayment.Status(rawValue: text) else {
-                throw DecodingError.dataCorrupted(.init(codingPath: decoder.codingPath, debugDescription: "unknown status \(text)"))
-            }
-            self.value = value
-        }
-    }
-
-    private struct Refund: Decodable, Sendable {
-        struct Cancellation: Decodable, Sendable { let reason: String? }
-        let id: String
-        let status: String
-        let amount: Amount?
-        let created_at: String?
-        let cancellation_details: Cancellation?
-
-        var told: AcquirerRefund {
-            // A status that we do not know is waited out.
-            AcquirerRefund(
-                id: id, status: .init(rawValue: status) ?? .pending, reason: cancellation_details?.reason, amount: amount?.money,
-                madeAt: created_at.flatMap { Date(iso8601: $0) })
-        }
-    }
-
-    private struct Refunds: Decodable, Sendable { let items: [Refund] }
-
-    private struct Refusal: Decodable {
-        let code: String?
-        let description: String?
-        let parameter: String?
     }
 }

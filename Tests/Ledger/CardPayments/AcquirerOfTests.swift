@@ -1,6 +1,4 @@
-import Curl
 import Foundation
-import HTTPTypes
 import Kernel
 import Support
 import Testing
@@ -26,6 +24,16 @@ actor BadAcquirer: Acquirer {
     /// Of ten questions, how many are lost before they are done, and how many answers after.
     private var losses: Int
     private let capturesAtOnce: Bool
+
+    private var shop = AcquirerShop(number: "100500", ways: [.card, .sbp])
+    private var orders: [UUID: CardOrder] = [:]
+    private var methods: [String: AcquirerMethod] = [:]
+    private var debitRefusals: [String] = []
+    private(set) var offsets: [AdvanceOffset] = []
+    private var receipts: [(receipt: AcquirerReceipt, madeAt: Date)] = []
+    private var receiptsEnd: AcquirerReceipt.Status = .succeeded
+    /// When things are made; while it is nil they have no time, and are in every list.
+    private var clock: Date?
 
     init(seed: UInt64, losses: Int, capturesAtOnce: Bool = true) {
         dice = SeededGenerator(seed: seed)
@@ -61,8 +69,10 @@ actor BadAcquirer: Acquirer {
         let id = "p-\(order.id.text)"
         keys[order.id] = id
         made[order.id, default: []].append(id)
+        orders[order.id] = order
         let payment = AcquirerPayment(
-            id: id, status: .pending, total: order.total, order: order.id, payAt: "https://bank.example/\(id)", card: nil, reason: nil)
+            id: id, status: .pending, total: order.total, order: order.id, payAt: "https://bank.example/\(id)",
+            card: nil, reason: nil, isTest: shop.isTest, madeAt: clock)
         payments[id] = Made(payment: payment)
         return try answer(payment)
     }
@@ -70,7 +80,7 @@ actor BadAcquirer: Acquirer {
     func payment(_ id: String) throws(AcquirerFailure) -> AcquirerPayment {
         try question()
         guard let kept = payments[id] else { throw .notFound }
-        return try answer(kept.payment)
+        return try answer(told(kept.payment))
     }
 
     func capture(_ id: String, amount: Money, key: UUID) throws(AcquirerFailure) -> AcquirerPayment {
@@ -95,14 +105,27 @@ actor BadAcquirer: Acquirer {
         guard let paid = payments[id], paid.payment.status == .succeeded, let total = paid.payment.total, paid.given + amount <= total,
             !refusesRefunds
         else { throw .refused(code: "invalid_request", "it cannot be refunded") }
-        let refund = AcquirerRefund(
-            id: "r-\(given.count + 1)", status: refundsTakeTime ? .pending : .succeeded, reason: nil, amount: amount)
+        let refund: AcquirerRefund = give(amount, of: id)
         keys[key] = refund.id
+        return try answer(refund)
+    }
+
+    private func give(_ amount: Money, of id: String) -> AcquirerRefund {
+        var refund = AcquirerRefund(
+            id: "r-\(given.count + 1)", status: refundsTakeTime ? .pending : .succeeded, reason: nil, amount: amount,
+            madeAt: clock, payment: id)
+        if payments[id]?.payment.receipt != nil { refund.receipt = register(id, refund: refund.id).status }
         given[refund.id] = refund
         parts[refund.id] = (id, amount)
         payments[id]?.refunds += 1
         payments[id]?.given += amount
-        return try answer(refund)
+        return refund
+    }
+
+    /// Somebody gives money back in the shop's own cabinet; returns the refund's ID.
+    @discardableResult
+    func refundInCabinet(_ amount: Money, of order: UUID) -> String? {
+        made[order]?.last.map { give(amount, of: $0).id }
     }
 
     func refund(_ id: String) throws(AcquirerFailure) -> AcquirerRefund {
@@ -129,7 +152,8 @@ actor BadAcquirer: Acquirer {
     func finishRefunds(well: Bool = true) {
         for (id, refund) in given where refund.status == .pending {
             if !well, let part = parts[id] { payments[part.payment]?.given -= part.amount }
-            given[id] = AcquirerRefund(id: id, status: well ? .succeeded : .canceled, reason: well ? nil : "insufficient_funds", amount: refund.amount)
+            given[id]?.status = well ? .succeeded : .canceled
+            given[id]?.reason = well ? nil : "insufficient_funds"
         }
     }
 
@@ -153,51 +177,151 @@ actor BadAcquirer: Acquirer {
     func countOfRefunds(of order: UUID) -> Int { made[order]?.last.flatMap { payments[$0]?.refunds } ?? 0 }
 
     private func set(_ id: String, _ status: AcquirerPayment.Status, card: String?) {
-        guard let payment = payments[id]?.payment else { return }
-        payments[id]?.payment = AcquirerPayment(
-            id: id, status: status, total: payment.total, order: payment.order, payAt: nil, card: card,
-            reason: status == .canceled ? "general_decline" : nil)
+        guard var payment = payments[id]?.payment else { return }
+        let order: CardOrder? = payment.order.flatMap { orders[$0] }
+        payment.status = status
+        payment.payAt = nil
+        payment.card = order?.way == .sbp ? nil : card
+        payment.reason = status == .canceled ? "general_decline" : nil
+        if status != .canceled, payment.method == nil {
+            payment.method = AcquirerMethod(
+                id: "m-\(id)", type: (order?.way ?? .card).rawValue, isSaved: order?.savesMethod == true,
+                title: payment.card.map { "Bank card *\($0)" }, card: payment.card)
+            if order?.savesMethod == true { methods["m-\(id)"] = payment.method }
+        }
+        if status == .succeeded, order?.receipt != nil { payment.receipt = register(id).status }
+        payments[id]?.payment = payment
     }
 
     /// As if the acquirer had mixed something up.
     func falsify(_ order: UUID, total: Money) {
         guard let id = made[order]?.last, let payment = payments[id]?.payment else { return }
         payments[id]?.payment = AcquirerPayment(
-            id: id, status: .succeeded, total: total, order: order, payAt: nil, card: nil, reason: payment.reason)
+            id: id, status: .succeeded, total: total, order: order, payAt: nil, card: nil, reason: payment.reason,
+            madeAt: payment.madeAt)
     }
 }
 
-/// The acquirer's emulator in a process of its own, ended with the value.
-final class Emulator: Sendable {
-    static let (shop, secret) = ("100500", "test_secret")
-    private let program: ServingProgram
+// MARK: - The shop and saved methods
 
-    init(notify: String = "") async throws {
-        let root = Repository.root
-        program = try await ServingProgram(
-            try TestServers.python,
-            [
-                root.appendingPathComponent("deploy/demo/acquirer.py").path, "--shop", Self.shop, "--secret", Self.secret, "--notify", notify,
-                "--until-input-ends",
-            ])
+extension BadAcquirer {
+    /// What the shop is from now on.
+    func be(_ shop: AcquirerShop) { self.shop = shop }
+
+    func me() throws(AcquirerFailure) -> AcquirerShop {
+        try question()
+        return try answer(shop)
     }
 
-    var address: String { program.address }
-
-    func client(capturesAtOnce: Bool = true, secret: String = Emulator.secret) -> YooKassa {
-        YooKassa(address: address + "/v3", shop: Self.shop, secret: secret, capturesAtOnce: capturesAtOnce, timeout: .seconds(5))
+    func saveMethod(_ way: PaymentWay, returnAddress: String, key: UUID) throws(AcquirerFailure) -> AcquirerMethod {
+        try question()
+        let id: String = keys[key] ?? "m-\(methods.count + 1)"
+        let method: AcquirerMethod =
+            methods[id]
+            ?? AcquirerMethod(id: id, type: way.rawValue, status: .pending, confirmAt: "https://bank.example/\(id)")
+        keys[key] = id
+        methods[id] = method
+        return try answer(method)
     }
 
-    /// The payer presses a button of the bank's page; gives where he is sent then.
-    @discardableResult
-    func payer(_ page: String, says answer: String) async throws -> String? {
-        let form = Data("answer=\(answer)".utf8)
-        return try await Self.client.send(.post, page, [.contentType: "application/x-www-form-urlencoded"], body: form).fields[.location]
+    func method(_ id: String) throws(AcquirerFailure) -> AcquirerMethod {
+        try question()
+        guard let method = methods[id] else { throw .notFound }
+        return try answer(method)
     }
 
-    func trouble(_ json: String) async throws {
-        _ = try await Self.client.send(.post, address + "/emulator/trouble", body: Data(json.utf8))
+    /// The payer agrees to save a method, or does not.
+    func payer(ofMethod id: String, says yes: Bool) {
+        guard let method = methods[id], method.status == .pending else { return }
+        let card: String? = yes && method.way == .card ? "4477" : nil
+        methods[id] = AcquirerMethod(
+            id: id, type: method.type, isSaved: yes, title: card.map { "Bank card *\($0)" }, card: card,
+            status: yes ? .active : .inactive)
     }
 
-    private static let client = HTTPClient(within: .seconds(5), upTo: 1 << 20)
+    /// The next debits are cancelled with these reasons; `forbidden` is answered with 403, and `pending` waits.
+    func refuseDebits(_ reasons: [String]) { debitRefusals = reasons }
+
+    func debit(_ debit: CardDebit) throws(AcquirerFailure) -> AcquirerPayment {
+        try question()
+        if let known = keys[debit.id], let kept = payments[known] { return try answer(kept.payment) }
+        guard let method = methods[debit.method], method.isSaved else {
+            throw .refused(code: "invalid_request", "the method is not saved")
+        }
+        let refusal: String? = debitRefusals.isEmpty ? nil : debitRefusals.removeFirst()
+        if refusal == "forbidden" { throw .refused(code: "forbidden", "the shop may not debit") }
+        // A key that was forgotten makes a second payment.
+        let id: String = "p-\(debit.id.text)-\(made[debit.id, default: []].count + 1)"
+        var payment = AcquirerPayment(
+            id: id, status: refusal == nil ? .succeeded : refusal == "pending" ? .pending : .canceled,
+            total: debit.total, order: debit.id, payAt: nil, card: method.card,
+            reason: refusal == "pending" ? nil : refusal, isTest: shop.isTest, method: method, madeAt: clock)
+        if payment.status == .succeeded, debit.receipt != nil { payment.receipt = register(id).status }
+        keys[debit.id] = id
+        made[debit.id, default: []].append(id)
+        payments[id] = Made(payment: payment)
+        return try answer(payment)
+    }
+}
+
+// MARK: - Receipts and lists
+
+extension BadAcquirer {
+    /// When the next things are made.
+    func setClock(_ now: Date) { clock = now }
+
+    /// What becomes of the next receipts.
+    func receipts(end status: AcquirerReceipt.Status) { receiptsEnd = status }
+
+    private func register(_ payment: String, refund: String? = nil, offset: Money? = nil) -> AcquirerReceipt {
+        let receipt = AcquirerReceipt(
+            id: "c-\(receipts.count + 1)", status: receiptsEnd, payment: payment, refund: refund, offset: offset)
+        receipts.append((receipt, clock ?? .distantPast))
+        return receipt
+    }
+
+    func offset(_ offset: AdvanceOffset) throws(AcquirerFailure) -> AcquirerReceipt {
+        try question()
+        if let known = receipts.first(where: { $0.receipt.id == keys[offset.id] }) { return try answer(known.receipt) }
+        guard payments[offset.payment]?.payment.status == .succeeded,
+            receipts.count(where: { $0.receipt.payment == offset.payment }) < 30
+        else { throw .refused(code: "invalid_request", "the payment takes no receipt") }
+        let receipt: AcquirerReceipt = register(offset.payment, offset: offset.amount)
+        keys[offset.id] = receipt.id
+        offsets.append(offset)
+        return try answer(receipt)
+    }
+
+    func receipts(of payment: String) throws(AcquirerFailure) -> [AcquirerReceipt] {
+        try question()
+        return try answer(receipts.map(\.receipt).filter { $0.payment == payment && $0.refund == nil })
+    }
+
+    func payments(in span: Range<Date>, cursor: String?) throws(AcquirerFailure) -> AcquirerList<AcquirerPayment> {
+        let all: [AcquirerPayment] = payments.values.map { told($0.payment) }.sorted { $0.id > $1.id }
+        return try page(of: all.filter { $0.madeAt.map(span.contains) ?? true }, cursor)
+    }
+
+    func refunds(in span: Range<Date>, cursor: String?) throws(AcquirerFailure) -> AcquirerList<AcquirerRefund> {
+        try page(of: given.values.filter { $0.madeAt.map(span.contains) ?? true }.sorted { $0.id > $1.id }, cursor)
+    }
+
+    func receipts(in span: Range<Date>, cursor: String?) throws(AcquirerFailure) -> AcquirerList<AcquirerReceipt> {
+        try page(of: receipts.filter { $0.madeAt == .distantPast || span.contains($0.madeAt) }.map(\.receipt), cursor)
+    }
+
+    /// Three to a page, so that every test turns pages.
+    private func page<Item>(of items: [Item], _ cursor: String?) throws(AcquirerFailure) -> AcquirerList<Item> {
+        try question()
+        let start: Int = cursor.flatMap { Int($0) } ?? 0
+        let next: String? = start + 3 < items.count ? "\(start + 3)" : nil
+        return try answer(AcquirerList(items: Array(items.dropFirst(start).prefix(3)), next: next))
+    }
+
+    private func told(_ payment: AcquirerPayment) -> AcquirerPayment {
+        var told: AcquirerPayment = payment
+        let done: [AcquirerRefund] = given.values.filter { $0.payment == payment.id && $0.status == .succeeded }
+        told.refunded = done.compactMap(\.amount).total
+        return told
+    }
 }

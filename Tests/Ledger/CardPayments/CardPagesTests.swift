@@ -281,7 +281,8 @@ import Testing
         let emulator = try await Emulator()
         let order = CardOrder(id: .v7(), total: .roubles(100), description: "Пополнение", returnAddress: "https://localhost/", receipt: nil)
         try await emulator.trouble(#"{"fail": 1}"#)
-        await #expect(throws: AcquirerFailure.unknown("the acquirer answers 500")) { _ = try await emulator.client().create(order) }
+        let unknown = await #expect(throws: AcquirerFailure.self) { _ = try await emulator.client().create(order) }
+        #expect(unknown?.isRefusal == false && unknown?.description.contains("answers 500; error ") == true)
         let made = try await emulator.client().create(order)
         #expect(try await emulator.client().create(order) == made)
         let other = CardOrder(id: order.id, total: .roubles(101), description: "Пополнение", returnAddress: "https://localhost/", receipt: nil)
@@ -292,7 +293,8 @@ import Testing
             } catch AcquirerFailure.refused(let code, _) { return code } catch { return "\(error)" }
         }
         #expect(await refusal { _ = try await emulator.client().create(other) } == "invalid_request")
-        await #expect(throws: AcquirerFailure.notTrusted("invalid_credentials")) { _ = try await emulator.client(secret: "other").create(order) }
+        let distrust = await #expect(throws: AcquirerFailure.self) { try await emulator.client(secret: "other").me() }
+        #expect(distrust?.code == "invalid_credentials" && distrust?.description.contains("; error ") == true)
         #expect(await refusal { _ = try await emulator.client().capture(made.id, amount: .roubles(100), key: .v7()) } == "invalid_request")
         await #expect(throws: AcquirerFailure.notFound) { _ = try await emulator.client().payment("none") }
         let nobody = YooKassa(address: "http://127.0.0.1:1/v3", shop: "1", secret: "2", timeout: .seconds(2))
