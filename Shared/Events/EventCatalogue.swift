@@ -41,7 +41,7 @@ public enum EventCatalogue {
                 PupilChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
-                CompensationChanged.self, CashSaleChanged.self, DebitWarningQueued.self,
+                CompensationChanged.self, CashSaleChanged.self,
             ]),
         Publisher(
             service: "access",
