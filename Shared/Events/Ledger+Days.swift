@@ -16,9 +16,14 @@ public struct DayBooked: VersionedEvent {
     public let amount: Money
     /// The moment up to which charges were counted: the end of the day, or a moment of today.
     public let until: Date
+    /// The day's cash sales that were booked by then, less the undone ones; they are no part of `amount`.
+    public let cash: Money?
     public let ended: Bool
 
-    public init(bookID: UUID, version: Int64, schoolID: UUID, day: Day, count: Int, amount: Money, until: Date, ended: Bool = false) {
+    public init(
+        bookID: UUID, version: Int64, schoolID: UUID, day: Day, count: Int, amount: Money, until: Date,
+        cash: Money? = nil, ended: Bool = false
+    ) {
         self.bookID = bookID
         self.version = version
         self.schoolID = schoolID
@@ -26,6 +31,7 @@ public struct DayBooked: VersionedEvent {
         self.count = count
         self.amount = amount
         self.until = until
+        self.cash = cash
         self.ended = ended
     }
 
@@ -34,7 +40,7 @@ public struct DayBooked: VersionedEvent {
     public static var example: DayBooked {
         DayBooked(
             bookID: Example.book, version: 2, schoolID: Example.school, day: Example.day, count: 412, amount: Money(kopecks: 4_305_400),
-            until: Example.moment, ended: false)
+            until: Example.moment, cash: Money(kopecks: 124_000), ended: false)
     }
 }
 
