@@ -93,6 +93,7 @@ import Web
         .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page(after: $1, limit: $2), in: $0) },
         .of(TransferChanged.self) { try TransferFacts.page(after: $1, limit: $2, in: $0) },
         .of(PupilOrderChanged.self) { try Orders.page(after: $1, limit: $2, in: $0) },
+        .of(PersonalFileChanged.self) { try PublishPersonalFiles.page(after: $1, limit: $2, in: $0) },
         .of(ConsentChanged.self) { try ConsentFacts.page(after: $1, limit: $2, in: $0) },
         .of(YearChangeChanged.self) { try YearChangeFacts.page(after: $1, limit: $2, in: $0) },
         .of(PersonErased.self) { try ErasePerson.facts(after: $1, limit: $2, in: $0) },
@@ -106,6 +107,7 @@ import Web
             DueYearChanges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
             DueOrders(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishPersonalFiles(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishStoredCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
         ]
     }

@@ -67,6 +67,7 @@ enum WhatIsKept {
         KeptTable("calendar_link", about: ["person_id", "child_id"], hides: ["secret_hash", "session_id"], owner: "person_id", .deleted),
         KeptTable("pupil_birthday", about: ["person_id"], .blanked("born_on = null")),
         KeptTable("pupil_order", about: ["person_id"], .blanked("reason = null, elsewhere = null, file_number = null")),
+        KeptTable("personal_file", about: ["person_id"], .deleted),
         KeptTable("erased_pupil", about: ["person_id"], .kept("It keeps a late order from telling of him again.")),
         KeptTable("study_certificate", about: ["person_id"], .kept("Its number is never given twice.")),
         KeptTable("past_place", about: ["person_id"], .kept(classJournal)),

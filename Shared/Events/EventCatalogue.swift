@@ -21,7 +21,7 @@ public enum EventCatalogue {
                 SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
-                PupilOrderChanged.self, YearChangeChanged.self,
+                PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
             ]),
         Publisher(
             service: "ledger",
@@ -116,7 +116,7 @@ public enum EventCatalogue {
             people + [
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
-                CertificateTermsChanged.self, PupilOrderChanged.self, YearChangeChanged.self,
+                CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
             ]
         ),
         (

@@ -14,17 +14,36 @@ struct Pagination {
             return zip(all, numbers).map { numbered($0, words.page($1, of: numbers[numbers.count - 1])) }
         }
         let book = bound(parts, signature)
-        return zip(book, Self.numbers(of: book)).enumerated().map { numbered($1.0, words.page($1.1, sheet: $0 + 1, of: book.count)) }
+        return zip(book, Self.numbers(of: book)).enumerated().map {
+            $0 == 0 ? $1.0 : numbered($1.0, words.page($1.1, sheet: $0 + 1, of: book.count))
+        }
     }
 
     private func bound(_ parts: [Paper.Part], _ signature: Paper.Signature) -> [Sheet] {
         // The contents take as many sheets with the widest numbers as with the true ones.
         let widest = 9999
         let draft = contents(parts.compactMap(\.entry).map { ($0, widest) }, widest: widest)
-        var book = joined(parts, after: draft)
+        var book = joined(parts, after: [titleSheet] + draft)
         let entries = zip(book, Self.numbers(of: book)).compactMap { sheet, number in sheet.entry.map { ($0, number) } }
-        book.replaceSubrange(draft.indices, with: contents(entries, widest: widest))
+        book.replaceSubrange(1...draft.count, with: contents(entries, widest: widest))
         return book + sheets(of: .init(blocks: [.notice(words.bound(sheets: book.count + 1)), .text(words.seal)], signatures: [signature]))
+    }
+
+    /// A book's first side. It is counted, and shows no number.
+    private var titleSheet: Sheet {
+        var sheet: Sheet = Sheet(.portrait)
+        let texts: [(text: String, font: Font, top: Double)] = [
+            (paper.school, Font(size: 13), 70), (paper.title, Font(size: 24, isBold: true), 300),
+            (paper.period, Font(size: 15), 0),
+        ]
+        var y: Double = 0
+        for (text, font, top) in texts {
+            y = max(y + 14, top)
+            for line in type.lines(of: text, font, within: sheet.innerWidth).prefix(6) {
+                y = sheet.write([line], font, x: (sheet.width - type.width(of: line, font)) / 2, y: y)
+            }
+        }
+        return sheet
     }
 
     private func contents(_ entries: [(String, Int)], widest: Int) -> [Sheet] {

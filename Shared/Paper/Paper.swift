@@ -12,7 +12,7 @@ public struct Paper: Sendable, Equatable {
     public let period: String
     /// The day as of which the paper's data is shown.
     public let asOf: Day
-    /// A book begins with its contents, and ends with a sheet that counts its sheets and has room for signature and seal.
+    /// A book begins with a title sheet and its contents; its last sheet counts all, with room for signature and seal.
     public let binding: Binding
     public let parts: [Part]
 

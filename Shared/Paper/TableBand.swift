@@ -5,6 +5,8 @@ struct TableBand {
     struct Row {
         let texts: [String]
         let kind: TableRow.Kind
+        /// Whether it goes on with the row above, as a pupil's further rows do, which have no number of their own.
+        var continues: Bool = false
     }
 
     private struct SetCell {
@@ -26,13 +28,21 @@ struct TableBand {
         let head = TableHead(columns: columns, lefts: lefts, font: bold, type: flow.type)
         flow.need(head.height + Double(min(rows.count, 3)) * height(ofLines: 2))
         head.draw(in: &flow)
-        for row in rows {
-            let font = Font(size: fontSize, isBold: row.kind != .plain)
-            var cells = cells(of: row, lefts, font, flow.type)
-            var left = cells.reduce(1) { max($0, $1.lines.count) }
-            // A heading stays with the row below it. Only a row that no sheet could hold is divided.
-            let wanted = height(ofLines: left) + (row.kind == .heading ? height(ofLines: 2) : 0)
-            var turns = flow.room < (wanted <= flow.roomOfEmptySheet - head.height ? wanted : height(ofLines: 1))
+        let type: Typesetter = flow.type
+        let set: [[SetCell]] = rows.map { cells(of: $0, lefts, font(of: $0), type) }
+        let lineCounts: [Int] = set.map { $0.reduce(1) { max($0, $1.lines.count) } }
+        for (place, row) in rows.enumerated() {
+            let font = font(of: row)
+            var cells = set[place]
+            var left = lineCounts[place]
+            // A row stays with those that continue it, and a heading with the row below it, if a sheet can hold them.
+            // Only a row that no sheet could hold is divided.
+            let own: Double = height(ofLines: left) + (row.kind == .heading ? height(ofLines: 2) : 0)
+            let further: Range<Int> = rows[(place + 1)...].prefix { !row.continues && $0.continues }.indices
+            let whole: Double = further.reduce(own) { $0 + height(ofLines: lineCounts[$1]) }
+            let most: Double = flow.roomOfEmptySheet - head.height
+            let wanted: Double? = [whole, own].first { $0 <= most && (place > 0 || $0 == own) }
+            var turns = flow.room < wanted ?? height(ofLines: 1)
             while left > 0 {
                 if turns {
                     flow.turn()
@@ -46,6 +56,8 @@ struct TableBand {
         }
         flow.y += 9
     }
+
+    private func font(of row: Row) -> Font { Font(size: fontSize, isBold: row.kind != .plain) }
 
     private func height(ofLines count: Int) -> Double { Double(count) * bold.lineHeight + padding }
 

@@ -21,7 +21,9 @@ struct TableFit {
 
     init(_ table: DataTable, within width: Double, largestFont: Double, _ type: Typesetter, _ words: PaperWords) {
         let rows = table.rows.map { row in
-            TableBand.Row(texts: table.columns.indices.map { words.text(of: row[$0]) }, kind: row.kind)
+            TableBand.Row(
+                texts: table.columns.indices.map { words.text(of: row[$0]) }, kind: row.kind,
+                continues: row[0].value == .empty)
         }
         var size = 0.0
         var needs = [Need]()
@@ -33,7 +35,10 @@ struct TableFit {
         bands = Self.split(needs, repeating: table.repeatedColumns, within: width).map { places in
             TableBand(
                 columns: places.map { table.columns[$0] }, widths: Self.share(width, among: places.map { needs[$0] }),
-                rows: rows.map { row in row.kind == .heading ? row : TableBand.Row(texts: places.map { row.texts[$0] }, kind: row.kind) },
+                rows: rows.map { row in
+                    guard row.kind != .heading else { return row }
+                    return TableBand.Row(texts: places.map { row.texts[$0] }, kind: row.kind, continues: row.continues)
+                },
                 fontSize: size)
         }
     }

@@ -70,15 +70,29 @@ import Testing
     @Test("AR-3, AR-6: a spread has one number and begins on an even sheet; the contents lead to it; the last sheet counts all")
     func book() async throws {
         let parts: [Paper.Part] = [
-            .init("Сведения", entry: "Сведения", blocks: []), .init("Алгебра", entry: "Алгебра", side: .left, blocks: []),
+            .init("Сведения", entry: "Сведения", blocks: []), .init("Пропуски", blocks: []),
+            .init("Алгебра", entry: "Алгебра", side: .left, blocks: []),
             .init("Темы", side: .right, blocks: []), .init("Химия", entry: "Химия", side: .left, blocks: []),
             .init("Темы", side: .right, blocks: []),
         ]
         let pages = try await PrintedText.pages(of: paper(parts, binding: .book(certifiedBy: head)).bytes(.pdf, visit))
-        #expect(pages.map { $0.firstMatch(of: /Страница (\d+)/).flatMap { Int($0.1) } } == [1, 2, 3, 4, 4, 5, 5, 6])
-        #expect(pages[0].matches(of: /(Сведения|Алгебра|Химия) +(\d+)/).map { Int($0.2) } == [2, 4, 5])
-        #expect(pages[2].contains("оставлен пустым") && pages[3].contains("Алгебра"))
-        #expect(pages[7].contains(/сторон: 8.*листов: 4/) && pages[7].contains("М. П.") && pages[7].contains("Соколова"))
+        #expect(pages.map { $0.firstMatch(of: /Страница (\d+)/).flatMap { Int($0.1) } } == [nil, 2, 3, 4, 5, 6, 6, 7, 7, 8])
+        #expect(pages[0].contains(paper([]).title) && pages[0].contains(paper([]).school))
+        #expect(pages[1].matches(of: /(Сведения|Алгебра|Химия) +(\d+)/).map { Int($0.2) } == [3, 6, 7])
+        #expect(pages[4].contains("оставлен пустым") && pages[5].contains("Алгебра"))
+        #expect(pages[9].contains(/сторон: 10.*листов: 5/) && pages[9].contains("М. П.") && pages[9].contains("Соколова"))
+    }
+
+    @Test("The rows of one pupil stand on one sheet", arguments: [3, 5, 7])
+    func pupilOnOneSheet(rowsOfPupil: Int) async throws {
+        let rows = (1...40).flatMap { pupil in
+            (0..<rowsOfPupil).map { TableRow([$0 == 0 ? .number(pupil) : .empty, .text("Ученик\(pupil)")]) }
+        }
+        let table = DataTable(columns: [.init("№", .figure), .init("Кто")], rows: rows)
+        let pages = try await PrintedText.pages(of: paper([.init(blocks: [.table(table)])]).bytes(.pdf, visit))
+        let counts = pages.map { $0.matches(of: /Ученик\d+/).count }
+        let rests = Set(counts.map { $0 % rowsOfPupil })
+        #expect(counts.count > 1 && counts.reduce(0, +) == rows.count && rests == [0], "\(counts)")
     }
 
     @Test("A class of 30 stays on one landscape sheet")

@@ -38,7 +38,7 @@ enum ListedRounds {
             "SweepWaitingCards", "TendBridge", "TendRegisters",
         ],
         "pass stored rows on as they are, with no rule of a school": [
-            "LettersOfBefore", "PublishStoredCertificates", "TypedCertificateRound",
+            "LettersOfBefore", "PublishPersonalFiles", "PublishStoredCertificates", "TypedCertificateRound",
         ],
         "a failed message is dropped, or waits by itself in the queue of letters": ["ModeReplies", "UrgentLetters"],
     ]

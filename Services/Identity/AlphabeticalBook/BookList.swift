@@ -209,7 +209,8 @@ struct BookList {
             select \(school)::uuid, t.* from unnest(\(rows.map(\.file.letter))::text[], \(rows.map(\.file.number))::integer[], \(people)::uuid[],
                 \(addresses)::text[], \(rows.map(\.isProvisional))::boolean[]) as t
             on conflict (school_id, letter, number) do update set
-                person_id = excluded.person_id, address = excluded.address, is_provisional = excluded.is_provisional
+                person_id = excluded.person_id, address = excluded.address, is_provisional = excluded.is_provisional,
+                told_version = null
             """)
         let renumbered = rows.filter { $0.file != $0.entry?.file }.compactMap(\.entry?.personID)
         try Orders.repeatLines(where: "l.school_id = \(school) and l.person_id = any(\(renumbered))", outbox, in: tx)

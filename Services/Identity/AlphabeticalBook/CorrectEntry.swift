@@ -52,7 +52,8 @@ struct CorrectEntry: Sendable {
             """
             insert into book_entry as b (school_id, letter, number, person_id, address)
             values (\(school), \(file.letter), \(file.number), \(entry.personID), \(address))
-            on conflict (school_id, letter, number) do update set person_id = excluded.person_id, address = excluded.address, is_provisional = false
+            on conflict (school_id, letter, number) do update
+                set person_id = excluded.person_id, address = excluded.address, is_provisional = false, told_version = null
             where b.person_id is null
             """)
         guard taken == 1 else { throw OrderRefused.fileNumberTaken }

@@ -52,6 +52,7 @@ struct PupilSheets {
         let birthdays = try Birthdays.of(entries.pupils.map(\.id), in: tx)
         let moved = entries.pupils.filter { $0.schoolID != shown.record.schoolID }.map(\.id)
         let formerNumbers = moved.isEmpty ? [:] : try Directory.numbers(of: moved, at: shown.record.schoolID, in: tx)
+        let files: [UUID: String] = try PersonalFiles.of(entries.pupils.map(\.id), at: shown.record.schoolID, in: tx)
         let (first, last) = shown.moves(in: shown.period)
         let rows = entries.pupils.enumerated().map { index, pupil in
             let sex = pupil.gender.map { $0 == .female ? visit.tr("f.") : visit.tr("m.") }
@@ -61,14 +62,14 @@ struct PupilSheets {
             }
             return TableRow([
                 .number(index + 1), .text(pupil.name?.full ?? pupil.pupilCode), .text(sex ?? ""),
-                birthdays[pupil.id].map(TableCell.day) ?? .empty,
+                birthdays[pupil.id].map(TableCell.day) ?? .empty, .text(files[pupil.id] ?? ""),
                 .text(formerNumbers[pupil.id] ?? pupil.rosterNumber ?? ""), .text(moves ?? ""),
                 .text(moves == nil ? "" : orders.joined(separator: "\n")),
             ])
         }
         let columns: [TableColumn] = [
-            .init(visit.tr("Sex"), .mark), .init(visit.tr("Date of birth"), .mark), .init(visit.tr("Number in the school's lists"), .mark),
-            .init(visit.tr("Came, left")), .init(visit.tr("School's order")),
+            .init(visit.tr("Sex"), .mark), .init(visit.tr("Date of birth"), .mark), .init(visit.tr("Personal file"), .mark),
+            .init(visit.tr("Number in the school's lists"), .mark), .init(visit.tr("Came, left")), .init(visit.tr("School's order")),
         ]
         return part(visit.tr("Particulars of the pupils"), .portrait, firstColumns + columns, rows)
     }
