@@ -2,13 +2,14 @@
 
 acquirer_check.py ADDRESS SHOP SECRET    prints one line for everything that holds; ends with 1 at the first thing that does not.
 """
+import json
 import sys
 import urllib.parse
 import urllib.request
 import uuid
 
-from yookassa import Configuration, Payment, Refund, Settings
-from yookassa.domain.exceptions import BadRequestError, NotFoundError, UnauthorizedError
+from yookassa import Configuration, Payment, PaymentMethod, Receipt, Refund, Settings
+from yookassa.domain.exceptions import BadRequestError, ForbiddenError, NotFoundError, UnauthorizedError
 from yookassa.domain.notification import WebhookNotificationFactory
 
 address, shop, secret = sys.argv[1:4]
@@ -43,6 +44,20 @@ def say(payment, answer):
         urllib.request.build_opener(Stay).open(payment.confirmation.confirmation_url, urllib.parse.urlencode({"answer": answer}).encode())
     except urllib.error.HTTPError as way_back:
         return way_back.code, way_back.headers["Location"]
+
+
+def control(name, **body):
+    return json.load(urllib.request.urlopen(f"{address}/emulator/{name}", json.dumps(body).encode()))
+
+
+def create(body):
+    return Payment.create(body, str(uuid.uuid4()))
+
+
+def paid_for(body):
+    made = create(body)
+    say(made, "pay")
+    return Payment.find_one(made.id)
 
 
 holds("the account answers", Settings.get_account_settings()["account_id"] == shop)
@@ -97,5 +112,51 @@ refused(BadRequestError, "a receipt of another sum is refused",
         lambda: Payment.create(order("99.00", receipt=receipt), str(uuid.uuid4())))
 refused(NotFoundError, "what does not exist is not found", lambda: Payment.find_one(str(uuid.uuid4())))
 holds("payments are listed", len(Payment.list({"limit": 10}).items) >= 5)
+first = Payment.list({"limit": 3})
+second = Payment.list({"limit": 100, "cursor": first.next_cursor})
+holds("a cursor leads to the rest", [one.id for one in first.items + second.items]
+      == [one["id"] for one in control("state")["payments"]][::-1] and second.next_cursor is None)
+holds("a list keeps to its time", Payment.list({"created_at.lt": "2020-01-01T00:00:00.000Z"}).items == [])
+
+by_sbp = {"payment_method_data": {"type": "sbp"}}
+holds("СБП is named in what it has paid", paid_for(order(**by_sbp)).payment_method.type == "sbp")
+refused(BadRequestError, "СБП has one stage", lambda: create(order(capture=False, **by_sbp)))
+
+saved = paid_for(order(save_payment_method=True)).payment_method
+debit = {"amount": {"value": "10.00", "currency": "RUB"}, "capture": True, "payment_method_id": saved.id}
+holds("a saved method is debited without the payer", saved.saved and create(debit).status == "succeeded")
+refused(BadRequestError, "one that was not saved is not", lambda: create({**debit, "payment_method_id": payment.id}))
+control("trouble", debits=["card_expired", "forbidden"])
+holds("a refused debit has its reason", create(debit).cancellation_details.reason == "card_expired")
+refused(ForbiddenError, "a shop may lack the permission", lambda: create(debit))
+method = PaymentMethod.create({"type": "bank_card", "confirmation": order()["confirmation"]}, str(uuid.uuid4()))
+say(method, "pay")
+holds("a method is saved without money",
+      method.status == "pending" and PaymentMethod.find_one(method.id).status == "active")
+
+control("trouble", failReceipts=1)
+advance = paid_for(order(receipt=receipt))
+holds("a payment succeeds while its receipt fails", advance.paid and advance.receipt_registration == "canceled")
+offset = {"type": "payment", "payment_id": advance.id, "send": True, "customer": receipt["customer"],
+          "items": [{**line, "payment_mode": "full_payment"}],
+          "settlements": [{"type": "prepayment", "amount": line["amount"]}]}
+made = [Receipt.create(offset, str(uuid.uuid4())) for _ in range(29)]
+holds("an advance is offset", made[0].status == "succeeded" and made[0].settlements[0].type == "prepayment")
+refused(BadRequestError, "a payment has 30 receipts at most", lambda: Receipt.create(offset, str(uuid.uuid4())))
+holds("they are listed", len(Receipt.list({"payment_id": advance.id, "limit": 100}).items) == 30)
+
+foreign = control("refund", payment=advance.id, value="20.00")
+holds("a refund in the cabinet is one like any other",
+      Refund.find_one(foreign["id"]).payment_id == advance.id
+      and Payment.find_one(advance.id).refunded_amount.value == 20)
+control("clock", forward=86400)
+holds("a key lives a day", Payment.create(order(), key).id != payment.id)
+
+other = control("shops", register="own")
+Configuration.configure(other["shop"], other["secret"], api_url=f"{address}/v3", timeout=5000, max_attempts=1)
+me = Settings.get_account_settings()
+holds("another shop says what it is", not me["test"] and me["fiscalization"]["provider"] == "avanpost")
+refused(NotFoundError, "it knows nothing of the first", lambda: Payment.find_one(payment.id))
+refused(BadRequestError, "with a register it wants a receipt", lambda: create(order()))
 Configuration.configure(shop, "another", api_url=f"{address}/v3", timeout=5000, max_attempts=1, verify=False)
 refused(UnauthorizedError, "a wrong secret is refused", lambda: Payment.find_one(payment.id))

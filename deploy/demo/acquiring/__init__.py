@@ -1,0 +1,1 @@
+"""The parts of the acquirer's emulator, which acquirer.py starts."""
