@@ -22,6 +22,7 @@ public enum EventCatalogue {
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
                 PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
+                StudyCertificateReady.self,
             ]),
         Publisher(
             service: "ledger",
@@ -132,6 +133,7 @@ public enum EventCatalogue {
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
                 MealEntitlementEnding.self, MealsRecounted.self, AutoTopUpStepped.self,
+                StudyCertificateReady.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
             ]

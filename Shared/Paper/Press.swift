@@ -19,9 +19,14 @@ actor Press {
 
     /// - Throws: `PaperFailed` with the library's words; `CancellationError` when nobody waits for it any more.
     func pdf(of paper: Paper, _ words: PaperWords) throws -> Data {
+        try pdf(titled: paper.title) { Pagination(paper: paper, type: $0, words: words).sheets }
+    }
+
+    /// Draws the sheets that `layout` sets.
+    func pdf(titled title: String, layout: @Sendable (Typesetter) -> [Sheet]) throws -> Data {
         try Task.checkCancellation()
         let type = Typesetter(fonts: fonts)
-        let sheets = Pagination(paper: paper, type: type, words: words).sheets
+        let sheets = layout(type)
         let output = Output()
         let write: cairo_write_func_t = { target, bytes, count in
             guard let target, let bytes else { return CAIRO_STATUS_WRITE_ERROR }
@@ -30,7 +35,7 @@ actor Press {
         }
         let surface = cairo_pdf_surface_create_for_stream(write, Unmanaged.passUnretained(output).toOpaque(), 1, 1)
         defer { cairo_surface_destroy(surface) }
-        cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE, Typesetter.printable(paper.title))
+        cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE, Typesetter.printable(title))
         let canvas = cairo_create(surface)
         for sheet in sheets {
             cairo_pdf_surface_set_size(surface, sheet.width, sheet.height)

@@ -26,8 +26,9 @@ struct Sheet {
     /// The line of the contents that leads here.
     var entry: String?
 
-    init(_ orientation: Paper.Orientation) {
-        (width, height) = orientation == .portrait ? (595.276, 841.89) : (841.89, 595.276)
+    init(_ orientation: Paper.Orientation, narrowerBy cut: Double = 0) {
+        width = (orientation == .portrait ? 595.276 : 841.89) - cut
+        height = orientation == .portrait ? 841.89 : 595.276
     }
 
     var innerWidth: Double { width - 2 * Self.side }

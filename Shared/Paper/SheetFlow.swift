@@ -21,6 +21,17 @@ struct SheetFlow {
         (empty, sheet, y) = (form.sheet, form.sheet, top)
     }
 
+    /// Fills sheets that have no header and no signature lines, with `margin` above and below.
+    init(blank: Sheet, margin: Double, _ type: Typesetter, _ words: PaperWords) {
+        self.type = type
+        self.words = words
+        top = margin
+        bottom = blank.height - margin
+        empty = blank
+        sheet = blank
+        y = margin
+    }
+
     var sheets: [Sheet] { done + [sheet] }
     var room: Double { bottom - y }
     var roomOfEmptySheet: Double { bottom - top }
