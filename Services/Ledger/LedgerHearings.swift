@@ -11,6 +11,7 @@ enum LedgerHearings {
             directory, pupils, charges, WhenPupilIsTransferred.hearing, KnownTill.hearing, KnownBans.hearing, WhenProgrammeIsChosen.hearing,
             ReportCharges.hearing, WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
             WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
+            WhenStaffChange.hearing, CashSales.hearing,
         ]
     }
 

@@ -50,6 +50,10 @@ struct LedgerRoutes {
         book.post("/ledger/children/{child}/top-ups", .topUpAtDesk, about: .child(parameter: "child")) {
             try await desk.topUp($0)
         }
+        book.post("/ledger/schools/{school}/staff-accounts/{number}/top-ups", .topUpAtDesk, about: ofSchool) {
+            try await desk.topUpStaff($0)
+        }
+        StaffAccountPage.addRoutes(to: &book, database)
         book.kiosk("/ledger/kiosk") { try await KioskBalancePage(for: $0, $1, database) }
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)

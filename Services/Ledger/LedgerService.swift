@@ -45,7 +45,7 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(AccountChanged.self, revision: 2) { tx, after, limit in
+        .of(AccountChanged.self, revision: 3) { tx, after, limit in
             try tx.accounts(.page(after: after, limit: limit), at: Date()).map { AccountChanged(account: $0.state) }
         },
         .of(SubscriptionChanged.self) { tx, after, limit in

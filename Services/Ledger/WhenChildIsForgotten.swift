@@ -15,7 +15,7 @@ enum WhenChildIsForgotten {
         // A pupil without a certificate gets a row too, so that a number that is still on its way is not kept.
         let isKnown = try transaction.first(
             """
-            select exists (select from meals_account where person_id = \(person))
+            select exists (select from meals_account where person_id = \(person) and not is_staff)
                 or exists (select from certificate_account where person_id = \(person))
             """, as: Bool.self)
         guard isKnown == true else { return }

@@ -10,6 +10,9 @@ extension Directory {
         from directory_pupil p join directory_class c on c.id = p.class_id where not p.ended)
         """
 
+    /// `person_id`: everybody who is no pupil. Ask by person.
+    public static let adults: SQL = "(select id as person_id from directory_person where not is_pupil)"
+
     /// `person_id`: pupils who have left, and do not work at a school either.
     public static let leavers: SQL = """
         (select p.id as person_id from directory_pupil p where p.ended and not exists (

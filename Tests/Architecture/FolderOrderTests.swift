@@ -31,10 +31,10 @@ import Testing
         "Ledger": [
             "Books", "Calendar", "Corrections",
             "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
-            "Allowances", "Charging", "Failover", "Refunds", "Statement", "Recounts",
+            "Allowances", "Charging", "CashSales", "Failover", "Refunds", "Statement", "Recounts",
             "Subsidies", "BankTransfers", "PaymentOrders", "PaidServices", "Partners",
             "CardPayments", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "YearChange",
-            "Certificates", "MealMonth", "Supplier", "Payouts", "Settlement", "ClassBalances", "SchoolToday",
+            "Certificates", "MealMonth", "Staff", "Supplier", "Payouts", "Settlement", "ClassBalances", "SchoolToday",
             "Waiting", "Export", "Commands",
         ],
         "Notifier": [

@@ -98,23 +98,23 @@ import Web
         #expect(
             StaffSections.of([.curator]) == [
                 "timetable", "substitutions", "groups", "cards", "people", "invitations", "transfers", "arrivals", "devices", "staff", "meals",
-                "consents", "my-books", "visitors", "roll-call", "early-leave", "orders", "year-change",
+                "consents", "my-books", "my-account", "visitors", "roll-call", "early-leave", "orders", "year-change",
             ])
         #expect(
             StaffSections.of([.director]) == [
                 "gradebook", "timetable", "substitutions", "class", "groups", "gate", "refunds", "catalogue", "transfers",
                 "arrivals", "staff", "meals",
-                "consents", "categories", "my-books", "visitors", "roll-call", "early-leave", "fire", "month", "orders", "school", "periods",
+                "consents", "categories", "my-books", "my-account", "visitors", "roll-call", "early-leave", "fire", "month", "orders", "school", "periods",
                 "reports", "year-change",
                 "export",
             ])
         #expect(
             StaffSections.of([.classTeacher, .subjectTeacher]) == [
                 "gradebook", "timetable", "class", "groups", "class-meals", "class-books", "class-services", "invitations", "arrivals", "meals",
-                "consents", "my-books", "visitors", "roll-call", "early-leave", "reports",
+                "consents", "my-books", "my-account", "visitors", "roll-call", "early-leave", "reports",
             ])
-        #expect(StaffSections.of([.cashier]) == ["timetable", "till", "refunds", "meals", "my-books", "visitors"])
-        #expect(StaffSections.of([.librarian]) == ["timetable", "library-desk", "meals", "my-books", "visitors", "roll-call"])
+        #expect(StaffSections.of([.cashier]) == ["timetable", "till", "refunds", "meals", "my-books", "my-account", "visitors"])
+        #expect(StaffSections.of([.librarian]) == ["timetable", "library-desk", "meals", "my-books", "my-account", "visitors", "roll-call"])
     }
 
     @Test(

@@ -57,7 +57,7 @@ enum StaffSections {
         ("devices", .manageDevices), ("staff", .administer), ("meals", .seeMenu), ("consents", .seeConsents),
         ("categories", .keepMealCategories),
         // Everybody of a school borrows there.
-        ("my-books", .searchLibrary),
+        ("my-books", .searchLibrary), ("my-account", .seeOwnAccount),
         ("visitors", .announceVisitors), ("roll-call", .callRoll), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),
         ("municipal-staff", .keepMunicipalStaff), ("month", .seeMealMonth), ("orders", .keepOrders),
         ("school", .seeSchoolToday), ("periods", .closePeriods), ("reports", .enterLessons), ("portions", .editMenu),

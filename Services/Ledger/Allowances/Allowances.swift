@@ -43,7 +43,7 @@ struct GrantAllowances {
         let able = try transaction.rows(
             """
             select m.id from meals_account m
-            where m.school_id = \(schoolID) and m.is_open and m.balance - m.held >= \(amount)
+            where m.school_id = \(schoolID) and m.is_open and not m.is_staff and m.balance - m.held >= \(amount)
                 and (m.daily_limit is null
                     or m.daily_limit - case when m.spent_on = \(day) then m.spent else 0 end >= \(amount))
                 and not exists (select from allowance a where a.account_id = m.id and a.day = \(day))

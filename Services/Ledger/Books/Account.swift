@@ -26,6 +26,8 @@ struct Account: Equatable {
     let today: Day
     let zone: SchoolZone
     let isOpen: Bool
+    /// Whether it belongs to a member of staff, and so to no list of pupils and no family.
+    var isStaff: Bool = false
 
     /// What the child can spend: what is on its way out of the account is not his any more. Every page says this number.
     var free: Money { balance - holds.leaving }
@@ -55,7 +57,8 @@ extension Account: Record {
             version: row["version"], balance: row["balance"], held: held,
             holds: Holds(cashOuts: cashOuts, cardReturns: cardReturns, allowances: held - cashOuts - cardReturns),
             dailyLimit: row["daily_limit"], spentToday: row["spent_today"], today: row["day"],
-            zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, isOpen: row["is_open"])
+            zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, isOpen: row["is_open"],
+            isStaff: row["is_staff"])
     }
 }
 
@@ -86,11 +89,17 @@ extension Transaction {
             """
             select m.id, m.person_id, m.school_id, m.number, m.pupil_code, m.version, m.balance, m.held, m.daily_limit,
                 case when m.spent_on = today.day then m.spent else 0 end as spent_today, today.day, m.time_zone, m.is_open,
+                m.is_staff,
                 \(Holds.cashOutsOfAccount) as cash_outs, \(Holds.cardReturnsOfAccount) as card_returns
             from (select * from meals_account m where \(condition) offset 0) m
             cross join lateral (select (\(now) at time zone m.time_zone)::date as day) today
             order by m.id
             """, as: Account.self)
+    }
+
+    /// The same without the accounts of staff: for what only a pupil can have.
+    func pupilsAccounts(_ key: AccountKey, at now: Date) throws -> [Account] {
+        try accounts(key, at: now).filter { !$0.isStaff }
     }
 
     /// One child's account, or nil when none was opened.

@@ -22,7 +22,7 @@ struct VerifyBooks {
         return nil
     }
 
-    static let claims = claimsOfAccounts + claimsOfBudget + claimsOfCertificates + claimsOfSupplier
+    static let claims = claimsOfAccounts + claimsOfBudget + claimsOfCertificates + claimsOfSupplier + claimsOfTills
 
     private static let claimsOfAccounts: [Claim] = [
         Claim(

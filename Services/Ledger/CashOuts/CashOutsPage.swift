@@ -105,7 +105,7 @@ extension Transaction {
         try first(
             """
             select coalesce(sum(balance), 0)::bigint, count(*) from meals_account
-            where school_id = any(\(schools)) and not is_open and balance <> 0
+            where school_id = any(\(schools)) and not is_open and not is_staff and balance <> 0
             """, as: Money.self, Int.self
         ) ?? (.zero, 0)
     }
@@ -119,7 +119,7 @@ extension Transaction {
             select m.number, m.pupil_code, m.balance,
                 exists (select from cash_out c where c.account_id = m.id and c.state = 'asked') as is_asked
             from meals_account m
-            where m.school_id = any(\(schools)) and not m.is_open and m.balance <> 0
+            where m.school_id = any(\(schools)) and not m.is_open and not m.is_staff and m.balance <> 0
             order by m.balance desc, m.number limit 1000
             """
         ) { row in

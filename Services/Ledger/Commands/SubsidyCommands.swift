@@ -69,7 +69,9 @@ struct ImportSubsidies {
         let code = row["account"].trimmed.replacing(" ", with: "")
         // A point is a spreadsheet's, and does not group digits.
         let number = code.contains(".") ? code : code.groupedDigits ?? code
-        guard !code.isEmpty, let account = try transaction.accounts(.code(LostZeros.account(number)), at: now).first else {
+        guard !code.isEmpty,
+            let account = try transaction.pupilsAccounts(.code(LostZeros.account(number)), at: now).first
+        else {
             throw LineRefused(description: "no account «\(code)»")
         }
         guard try !transaction.hasSubsidy(account.id, certificate: row["certificate"]) else { return false }

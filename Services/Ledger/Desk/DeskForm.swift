@@ -11,8 +11,19 @@ struct DeskForm {
     let database: Database
     let outbox: Outbox
 
-    func topUp(_ visit: Visit) async throws -> Answer {
-        let child = try visit.uuid("child")
+    func topUp(_ visit: Visit) async throws -> Answer { try await topUp(visit.uuid("child"), visit) }
+
+    /// Tops up the staff account that the path names, if the path's school keeps it.
+    func topUpStaff(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let found: [Account] = try await database.read {
+            try $0.accounts(.code(visit.parameter("number")), at: visit.now)
+        }
+        guard let account = found.first(where: { $0.isStaff && $0.schoolID == school }) else { throw Problem.notFound }
+        return try await topUp(account.personID, visit)
+    }
+
+    private func topUp(_ child: UUID, _ visit: Visit) async throws -> Answer {
         let form = try await visit.formReader()
         var typed = DeskPage.Typed(
             id: form[FormKey.token] ?? .v7(at: visit.now),

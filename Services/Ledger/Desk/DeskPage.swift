@@ -39,6 +39,8 @@ struct DeskPage: Page {
     let code: String
     let codeError: String?
     let purse: Purse?
+    /// Whether the account belongs to a member of staff.
+    let isStaff: Bool
     let form: Typed
     let formPath: String?
     /// A sentence about the top-up just made.
@@ -89,8 +91,8 @@ extension DeskPage {
             title: visit.tr("Cash desk"), code: purse?.accountNumber ?? code,
             codeError: !code.isEmpty && purse == nil
                 ? visit.tr("No account has this number or code. Check the digits on the contract.") : nil,
-            purse: purse, form: typed ?? Typed(id: .v7(at: visit.now)),
-            formPath: purse.flatMap { $0.isOpen ? Routes.address("/ledger/children/{child}/top-ups", $0.child) : nil },
+            purse: purse, isStaff: read.account?.isStaff ?? false, form: typed ?? Typed(id: .v7(at: visit.now)),
+            formPath: read.account.flatMap(Self.formAddress(of:)),
             done: read.done.map {
                 visit.tr("%@ put on account %@, receipt no. %@.", visit.money($0.amount), $0.accountNumber.spacedNumber, $0.number)
             },
@@ -100,6 +102,13 @@ extension DeskPage {
             shownText: read.receipts.count == read.taken.count
                 ? nil : visit.tr("Shown are the latest %@ of %@ receipts.", read.receipts.count, read.taken.count),
             allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit))
+    }
+
+    private static func formAddress(of account: Account) -> String? {
+        guard account.isOpen else { return nil }
+        guard account.isStaff else { return Routes.address("/ledger/children/{child}/top-ups", account.personID) }
+        return Routes.address(
+            "/ledger/schools/{school}/staff-accounts/{number}/top-ups", account.schoolID, account.number)
     }
 
     private struct Reading: Sendable {

@@ -60,12 +60,39 @@ struct ExportBooks {
             }
             _ = try zip.add("accounts.csv", accounts.data)
             _ = try zip.add("subsidies.csv", subsidies(in: tx).data)
+            try writeCash(in: tx)
+        }
+
+        /// Writes the year's sales for cash and their undoings, a month at a time.
+        private func writeCash(in tx: borrowing Transaction) throws {
+            var cash: CSV = CSV(.spreadsheet, columns: ["Продажа", "День", "Месяц учёта", "Операция", "Что", "Сумма"])
+            let file = try zip.add("cash.csv", cash.take())
+            var month: Month = Month(of: year.first)
+            while month.first < year.next.first {
+                let rows: [[String]] = try tx.records(
+                    """
+                    select sale_id, day, what, \(CashSales.signedAmount) as moved from cash_movement
+                    where school_id = \(school) and month = \(month.first) order by day, made_at, sale_id, source
+                    """
+                ) { [month] row -> [String] in
+                    let moved: Money = try row["moved"]
+                    let place: [String] = try [
+                        row["sale_id", as: UUID.self].text, row["day", as: Day.self].iso, month.iso,
+                    ]
+                    let kind: String = moved > .zero ? "продажа" : "отмена продажи"
+                    return try place + [kind, row["what", as: String.self], ExportBooks.cell(moved)]
+                }
+                for row in rows { cash.add(row) }
+                if !rows.isEmpty { try zip.append(cash.take(), to: file) }
+                month = month.next
+            }
         }
 
         private func accounts(_ ids: [UUID], in tx: borrowing Transaction) throws -> [[String]] {
             try tx.records(
                 """
-                select m.number, m.pupil_code, coalesce(p.grade::text || p.letter, '') as class_name, m.is_open, m.balance, m.daily_limit,
+                select m.number, m.pupil_code, m.is_open, m.balance, m.daily_limit,
+                    case when m.is_staff then 'сотрудник' else coalesce(p.grade::text || p.letter, '') end as class_name,
                     m.balance - since.of_start as opening, m.balance - since.of_end as closing
                 from meals_account m left join \(Directory.pupilsInClasses) p on p.person_id = m.person_id
                 cross join lateral (
@@ -142,8 +169,8 @@ struct ExportBooks {
         Лицевые счета и проводки за \(year.title) учебный год: с \(year.first.iso) по \((year.next.first - 1).iso). Выгружено \(today.iso).
         Таблицы в UTF-8, разделитель «;», суммы в рублях, время школьное. Имён здесь нет.
 
-        accounts.csv: счета нынешних и выбывших учеников школы. Счёт переведённого ученика выгружает его новая школа.
-          Лицевой счёт, ИДН (код ученика), Класс (на день выгрузки), Состояние, остатки На начало года и На конец года
+        accounts.csv: счета нынешних и выбывших учеников и сотрудников школы. Счёт переведённого ученика выгружает его новая школа.
+          Лицевой счёт, ИДН (код ученика), Класс (на день выгрузки; или «сотрудник»), Состояние, остатки На начало года и На конец года
           (для текущего года: на день выгрузки), Остаток сегодня, Дневной лимит.
         subsidies.csv: дотации этих счетов.
           Лицевой счёт, Дотация (номер справки), Назначение, Кем выдана справка, срок С и По, как Начисляется, Сумма начисления, Остаток сегодня.
@@ -151,6 +178,8 @@ struct ExportBooks {
           Лицевой счёт, Дотация (номер справки; пусто у денег семьи), Номер проводки по порядку, Проведено (дата и время), День учёта,
           Операция, Что, Способ, Документ (квитанция или ордер), Сумма (списание с минусом), Остаток после проводки.
           Остаток на начало года и проводки без дотации дают остаток на конец года.
+        cash.csv: продажи за наличные. Эти деньги поставщик получил на кассе столовой, через счета они не проходят.
+          Продажа (её номер), День продажи, Месяц учёта, Операция, Что, Сумма (отмена с минусом).
 
         Питание, оплаченное бюджетом, через счета не проходит: оно в отчётах раздела «Месяц питания». Денег сертификатов здесь тоже нет.
 

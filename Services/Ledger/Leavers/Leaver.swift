@@ -20,7 +20,7 @@ struct Leaver: Sendable, Equatable {
 
     /// Returns the leavers with money, a debt or unpaid months: the last to leave first, then by class and number.
     ///
-    /// - Parameter child: whose account is listed even if it is settled.
+    /// - Parameter child: whose account is listed even if it is settled, or a former member of staff's.
     static func all(of schools: [UUID], with child: UUID? = nil, in tx: borrowing Transaction) throws -> [Leaver] {
         let found = try tx.records(
             """
@@ -31,7 +31,8 @@ struct Leaver: Sendable, Equatable {
                 select coalesce(sum(d.amount), 0)::bigint as owed from service_due d join paid_service s on s.id = d.service_id
                 where d.account_id = m.id and d.state = 'due' and s.contract_id is not null
             ) unpaid
-            where m.school_id = any(\(schools)) and not m.is_open and (m.balance <> 0 or unpaid.owed > 0 or m.person_id = \(child)::uuid)
+            where m.school_id = any(\(schools)) and not m.is_open
+                and (not m.is_staff and (m.balance <> 0 or unpaid.owed > 0) or m.person_id = \(child)::uuid)
             """
         ) { row in
             try Leaver(
@@ -93,7 +94,7 @@ extension LeaverTotals {
             """
             select count(*) filter (where balance > 0), coalesce(sum(balance) filter (where balance > 0), 0)::bigint,
                 count(*) filter (where balance < 0), coalesce(-sum(balance) filter (where balance < 0), 0)::bigint
-            from meals_account where school_id = any(\(schools)) and not is_open
+            from meals_account where school_id = any(\(schools)) and not is_open and not is_staff
             """, as: Int.self, Money.self, Int.self, Money.self)
         self.init()
         if let sums { (accounts, money, debtors, debt) = sums }

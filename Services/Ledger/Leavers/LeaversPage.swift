@@ -52,6 +52,8 @@ struct LeaversPage: Page {
     let section = "desk"
     let totals: LeaverTotals
     let summary: String?
+    /// Whether the chosen account is a former member of staff's; no pupil is listed beside it.
+    let isStaff: Bool
     let search: Field
     let chosen: Chosen?
     let leavers: [Row]
@@ -91,11 +93,12 @@ extension LeaversPage {
                 account: account, debt: debt, mayWriteOff: writable > .zero,
                 siblings: siblings.map { one in (one, children.first { $0.id == one.personID }?.className) })
         }
-        title = visit.tr("Money of pupils who have left")
+        isStaff = read.account?.isStaff ?? false
+        title = isStaff ? visit.tr("Account of a former member of staff") : visit.tr("Money of pupils who have left")
         totals = read.totals
-        summary = read.totals.words(visit)
+        summary = isStaff ? nil : read.totals.words(visit)
         self.search = search.field(hasFound: read.account != nil, visit)
-        leavers = read.leavers.filter { !$0.isSettled }.map { Row($0, visit) }
+        leavers = isStaff ? [] : read.leavers.filter { !$0.isSettled }.map { Row($0, visit) }
         saved = visit.isAsked(.saved) ? visit.tr("It is entered in the books.") : nil
         guard let account = read.account, let leaver = read.leavers.first(where: { $0.child == account.personID }) else {
             chosen = nil

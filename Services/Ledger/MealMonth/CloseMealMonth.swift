@@ -48,6 +48,8 @@ struct CloseMealMonth {
             select from meals_account where id = any(array(
                 select id from meals_account where school_id = \(school)
                 union select unnest(\(former.map { Account.id(of: $0.personID) })::uuid[])
+                union select id from meals_account where person_id = any(array(
+                    select held.person_id from \(Directory.rolesHeld) held where held.school_id = \(school)))
                 union select account_id from budget_part where school_id = \(school) and month >= \(closing.first)))
             order by id for update
             """)
@@ -71,6 +73,8 @@ struct CloseMealMonth {
         let rates = try transaction.rows(
             "select rates from meal_category where school_id = \(school) and kind = 'home' and not ended", as: JSON<[MealRate]>.self)
         let atHome = rates.flatMap(\.value).map(\.from).min().map { Month(of: max($0, month.first - Self.mostDaysBack)) }
-        return min(month, sold ?? month, atHome ?? month)
+        let inCash: Day? = try transaction.first(
+            "select month from cash_movement where school_id = \(school) order by month limit 1", as: Day.self)
+        return min(month, sold ?? month, atHome ?? month, inCash.map(Month.init(of:)) ?? month)
     }
 }

@@ -49,6 +49,10 @@ struct MealMonthPage: Page {
     let budget: Sum
     /// The sum paid by parents and subsidies.
     let families: Sum
+    /// What staff paid from their accounts; nil for nothing, like `cash`.
+    let staff: Sum?
+    /// What was sold for cash, which is no part of `total`.
+    let cash: Sum?
     /// A sentence on when the month was closed; nil while it is open.
     let closed: String?
     /// The URL of Canteen's page of checks; `canteenSteps` is that of its fragment on this page.
@@ -71,9 +75,16 @@ struct MealMonthPage: Page {
     let closingAddress: String
 }
 
+extension MealMonthPage.Sum {
+    fileprivate init(_ amount: Money, _ address: String, _ visit: Visit) {
+        self.init(amount: amount, text: visit.money(amount), address: address)
+    }
+}
+
 extension MealMonthPage {
     private struct Reading: Sendable {
         let sums: [MealMonthSum]
+        let others: StaffAndCash
         let closed: ClosedMealMonth?
         let signers: MealSigners
         let schools: [SchoolRecord]
@@ -87,6 +98,7 @@ extension MealMonthPage {
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
             let books = try MonthBooks.of(school, in: transaction)
             sums = try books?.sums(of: month, in: transaction) ?? []
+            others = try StaffAndCash.of(school, in: month, transaction)
             closed = try transaction.closedMealMonth(month, of: school)
             signers = try closed?.signers ?? transaction.signers(of: school)
             schools = try Directory.schools(of: visit.viewer, .seeMealMonth, in: transaction)
@@ -127,7 +139,9 @@ extension MealMonthPage {
         total = sum(read.sums, act)
         kopecks = total.amount.kopecks
         budget = sum(read.sums.filter { $0.categoryID != nil }, Routes.address("/ledger/schools/{school}/meal-report", id, query: query))
-        families = sum(read.sums.filter { $0.categoryID == nil }, act)
+        families = Sum(total.amount - budget.amount - read.others.staff, act, visit)
+        staff = read.others.staff == .zero ? nil : Sum(read.others.staff, act, visit)
+        cash = read.others.cash == .zero ? nil : Sum(read.others.cash, act, visit)
         closed = read.closed.map { visit.tr("Closed on %@. Late sales and refunds stand in the next open month.", visit.date($0.closedOn)) }
         checks = Routes.address("/canteen/schools/{school}/month/checks", id, query: query)
         canteenSteps = Routes.address("/canteen/schools/{school}/month/steps", id, query: query)

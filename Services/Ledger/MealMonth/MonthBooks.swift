@@ -62,7 +62,7 @@ struct MonthBooks: Sendable {
                         as transferred
                 from (select moved, made_at, kind from account_line where line_of = m.id and made_at >= \(start) offset 0) line
             ) since
-            where m.school_id = \(school) order by m.person_id
+            where m.school_id = \(school) and not m.is_staff order by m.person_id
             """
         ) { row in
             try MealMonthAccount(

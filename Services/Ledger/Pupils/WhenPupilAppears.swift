@@ -34,7 +34,7 @@ struct WhenPupilAppears {
                 set school_id = excluded.school_id, supplier_id = excluded.supplier_id, time_zone = excluded.time_zone,
                     number = excluded.number, pupil_code = excluded.pupil_code,
                     pupil_version = excluded.pupil_version, is_open = excluded.is_open,
-                    version = meals_account.version + 1
+                    is_staff = false, version = meals_account.version + 1
                 where excluded.pupil_version > meals_account.pupil_version
                 """)
         } catch let error as PostgresError where Self.twins.contains(error.constraint ?? "") {

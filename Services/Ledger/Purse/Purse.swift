@@ -60,8 +60,10 @@ extension Purse {
         let claim = visit.viewer.children.first { $0.id == account.personID }
         let figure = visit.format.parts(account.balance)
         let rule = account.limit
+        let isOwn: Bool = account.isStaff && account.personID == visit.viewer.personID
+        let name: String? = isOwn ? visit.viewer.name : claim?.name
         self.init(
-            child: account.personID, title: claim?.name ?? account.number.spacedNumber, accent: claim?.accent.rawValue ?? "sea",
+            child: account.personID, title: name ?? account.number.spacedNumber, accent: claim?.accent.rawValue ?? "sea",
             accountNumber: account.number, accountNumberText: account.number.spacedNumber, pupilCode: account.pupilCode,
             isOpen: account.isOpen, balance: account.balance, balanceWhole: figure.whole, balanceRest: figure.rest,
             balanceText: visit.money(account.balance), isDebt: account.balance < .zero,
@@ -75,10 +77,19 @@ extension Purse {
                     percent: "\(rule.percent ?? 0)%", isUsedUp: left == .zero,
                     label: visit.tr("Spent today %@ of %@", visit.money(account.spentToday), visit.money(limit)))
             },
-            statementPath: Routes.address("/ledger/children/{child}/statement", account.personID),
+            statementPath: isOwn ? "/ledger/my-account" : account.statementAddress,
             limitPath: Routes.address("/ledger/children/{child}/limit", account.personID),
             balancePath: Routes.address("/ledger/children/{child}/balance", account.personID),
             topUpPath: Routes.address("/ledger/children/{child}/top-up", account.personID))
+    }
+}
+
+extension Account {
+    /// The address of the statement: a child's, or the accountant's page of a staff account.
+    var statementAddress: String {
+        isStaff
+            ? Routes.address("/ledger/schools/{school}/staff-accounts/{number}", schoolID, number)
+            : Routes.address("/ledger/children/{child}/statement", personID)
     }
 }
 

@@ -194,7 +194,7 @@ extension Transaction {
                 select * from charge where account_id = m.id and payee_id is null and decided_at >= \(since)
                 offset 0
             ) k
-            where m.school_id = any(\(schools)) \(ofAccount) and k.state = 'posted'
+            where m.school_id = any(\(schools)) \(ofAccount) and not m.is_staff and k.state = 'posted'
                 and k.amount > k.refunded and (k.device_id is not null or k.purchase = 'personal')
             order by 3 desc, k.id limit \(rows.count) offset \(rows.offset)
             """

@@ -23,7 +23,13 @@ struct SchoolMoney: Encodable, Sendable {
     /// The lines of charges, signed from the payers' side: a charge is negative.
     let charges: [Line]
     let others: [Line]
-    /// Whether nothing was charged and nobody is in debt.
+    /// The part of `charged` that staff bought; the text is nil for nothing, as with `cash`.
+    let staff: Money
+    let staffText: String?
+    /// What was sold for cash, beside `charged`.
+    let cash: Money
+    let cashText: String?
+    /// Whether nothing was charged or sold and nobody is in debt.
     let isQuiet: Bool
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -35,8 +41,11 @@ struct SchoolMoney: Encodable, Sendable {
             return try (
                 tx.settlementLines(of: school, from: from, until: until),
                 tx.first(
-                    "select count(*), coalesce(-sum(balance), 0)::bigint from meals_account where school_id = \(school) and balance < 0",
-                    as: Int.self, Money.self)
+                    """
+                    select count(*), coalesce(-sum(balance), 0)::bigint,
+                        \(StaffAndCash.columns(of: school, on: visit.today, in: visit.zone))
+                    from meals_account where school_id = \(school) and balance < 0 and not is_staff
+                    """, as: Int.self, Money.self, Money.self, Money.self)
             )
         }
         func shown(_ line: Settlement.Line) -> Line {
@@ -47,12 +56,14 @@ struct SchoolMoney: Encodable, Sendable {
         others = lines.filter { !$0.isSupplied }.map(shown)
         charged = charges.reduce(.zero) { $0 - $1.amount }
         chargedText = visit.money(charged)
-        (debtors, debt) = debts ?? (0, .zero)
+        (debtors, debt, staff, cash) = debts ?? (0, .zero, .zero, .zero)
+        staffText = staff == .zero ? nil : visit.money(staff)
+        cashText = cash == .zero ? nil : visit.money(cash)
         debtText =
             debtors == 0
             ? visit.tr("Nobody is in debt.")
             : visit.tr("%@, %@ in all.", visit.trn(debtors, "%d account is in debt", "%d accounts are in debt"), visit.money(debt))
-        isQuiet = charges.isEmpty && debtors == 0
+        isQuiet = charges.isEmpty && debtors == 0 && cash == .zero
     }
 }
 

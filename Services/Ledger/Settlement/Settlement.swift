@@ -45,7 +45,8 @@ struct Settlement: Equatable {
     var came: Money { sum { !$0.isSupplied && $0.amount > .zero } }
     /// What went back to them.
     var went: Money { -sum { !$0.isSupplied && $0.amount < .zero } }
-    /// What pupils who changed the school, or their brothers there, brought or took along.
+    /// What pupils who changed the school, or their brothers there, brought or took along, and what staff spent
+    /// at another school than their account's.
     var moved: Money { closing - opening - ofOtherMonths - lines.reduce(.zero) { $0 + $1.amount } }
 
     private func sum(_ condition: (Line) -> Bool) -> Money { lines.filter(condition).reduce(.zero) { $0 + $1.amount } }

@@ -65,6 +65,12 @@ struct SettlementPage: Page {
     let providersPath: String
     let tabs: LinkRow
     let betweenSchools: [BetweenSchools]
+    /// The part of `dueToSupplier` that staff bought; the text is nil for nothing, as with `cash`.
+    let staff: Money
+    let staffText: String?
+    /// What was sold for cash, which the supplier has already.
+    let cash: Money
+    let cashText: String?
 }
 
 extension SettlementPage {
@@ -77,6 +83,7 @@ extension SettlementPage {
         let school: UUID
         let settlement: Settlement
         let supplier: SupplierAccount
+        let others: StaffAndCash
         let today: Day
         let betweenSchools: [BetweenSchools]
     }
@@ -95,7 +102,7 @@ extension SettlementPage {
             return try Reading(
                 schools: schools, names: names, school: school,
                 settlement: tx.settlement(of: school, in: month, zone), supplier: tx.supplierAccount(of: school),
-                today: zone.day(of: visit.now),
+                others: StaffAndCash.of(school, in: month, tx), today: zone.day(of: visit.now),
                 betweenSchools: BetweenSchools.all(
                     of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first), visit,
                     in: tx))
@@ -132,7 +139,9 @@ extension SettlementPage {
             paidText: visit.money(paid), owedToSupplier: owed, owedText: visit.money(owed), actPath: ActPage.address(read.school, month),
             supplierPath: Routes.address("/ledger/schools/{school}/supplier", read.school),
             providersPath: Routes.address("/ledger/schools/{school}/providers", read.school),
-            tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools)
+            tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools,
+            staff: read.others.staff, staffText: read.others.staff == .zero ? nil : visit.money(read.others.staff),
+            cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash))
     }
 
     /// The same as a file for an office program.
@@ -146,14 +155,19 @@ extension SettlementPage {
         }
         var all = rows(visit.tr("Came"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
         all += rows(visit.tr("Went back"), page.went)
-        all += unlessZero(visit.tr("With pupils who changed the school"), page.moved)
+        all += unlessZero(visit.tr("With pupils and staff of other schools"), page.moved)
         all += unlessZero(visit.tr("Meals booked in another month than their own"), page.ofOtherMonths)
+        let providers: [(String, Money)] = page.providers.map { (visit.tr("Due to %@", $0.name), $0.amount) }
+        let others: [(String, Money)] = [
+            (visit.tr("Of it, purchases of staff"), page.staff),
+            (visit.tr("Cash that the supplier took at the till"), page.cash),
+        ].filter { $0.1 != .zero }
         let table = Spreadsheet(
             name: visit.tr("Settlement"), heading: "\(visit.tr("Settlement")) \(page.month). \(page.schoolName)",
             facts: [
                 (visit.tr("Owed to the payers before"), .money(page.opening)), (visit.tr("Owed to the payers after"), .money(page.closing)),
                 (visit.tr("Due to the supplier"), .money(page.dueToSupplier)),
-            ] + page.providers.map { (visit.tr("Due to %@", $0.name), .money($0.amount)) },
+            ] + (others + providers).map { ($0.0, TableCell.money($0.1)) },
             table: DataTable(
                 columns: [
                     .init(visit.tr("Part"), width: 26), .init(visit.tr("What"), width: 44),

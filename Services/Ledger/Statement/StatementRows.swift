@@ -187,6 +187,7 @@ struct StatementRows {
     /// - Parameter isStaff: whether only the school does such things; who did may have left it, or the child may.
     private func who(_ person: UUID, isStaff: Bool, keeper: Int? = nil) -> String {
         if person == visit.viewer.personID { return visit.tr("you") }
+        let isStaff: Bool = isStaff || read.account.isStaff
         let role = read.roles[person].map { visit.words($0) } ?? (isStaff ? visit.tr("staff of the school") : visit.tr("a guardian"))
         return [role, keeper.map { visit.tr("no. %@", $0) }].compactMap(\.self).joined(separator: " ")
     }
@@ -203,6 +204,8 @@ struct StatementRows {
     }
 
     private func links(_ line: StatementLine) -> [StatementPage.Link] {
+        // The pages behind a line are a child's.
+        guard !read.account.isStaff else { return [] }
         switch line.happening {
         case .charge, .subsidised:
             var links = [line.happening == .charge(.service) ? service(line) : purchase(line)]

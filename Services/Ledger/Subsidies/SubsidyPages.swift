@@ -219,7 +219,8 @@ struct SubsidyForm {
         let code = form[inputs.account] ?? ""
         let account = try await database.read { tx -> Account? in
             let schools = try tx.subsidySchools(of: visit)
-            return try code.isEmpty ? nil : tx.accounts(.typed(code), at: visit.now).first { schools.contains($0.schoolID) }
+            return try code.isEmpty
+                ? nil : tx.pupilsAccounts(.typed(code), at: visit.now).first { schools.contains($0.schoolID) }
         }
         if account == nil { wrong["account"] = visit.tr("No account has this number or code. Check the digits on the contract.") }
         try wrong.throwIfAny()

@@ -113,7 +113,8 @@ extension ActLinesPage {
                 "refund": visit.tr("Refund"), "reversal": visit.tr("Sale taken back"), "correction": visit.tr("Recount of meals"),
             ][movement.kind]
             let words = [back, movement.what, visit.format.moment(movement.madeAt, now: visit.now)].compactMap(\.self)
-            return Row(movement.accountNumber.spacedNumber, words.joined(separator: " · "), parts, of: figure, address: nil, visit)
+            let payer: String = movement.accountNumber?.spacedNumber ?? visit.words(Shares.Payer.cash)
+            return Row(payer, words.joined(separator: " · "), parts, of: figure, address: nil, visit)
         }
         let whole = Row("", nil, all.flatMap(\.parts), of: figure, address: nil, visit)
         return ActLinesPage(

@@ -37,6 +37,8 @@ struct ActPage: Page {
     let total: Figure
     let shares: [Figure]
     let parts: [Figure]
+    /// What is left to pay after the cash that the supplier took; nil where he took none.
+    let dueText: String?
     let pdf: String
     let xlsx: String
     let statement: String
@@ -81,6 +83,7 @@ extension ActPage {
         total = figure(totals, of: nil, by: nil)
         shares = payers.map { figure(totals, of: nil, by: $0) }
         parts = columns.map { figure(totals, of: nil, by: $0) }
+        dueText = totals.cash == .zero ? nil : visit.plain(read.act.due)
         pdf = Routes.address("/ledger/schools/{school}/act.pdf", school, query: ["month": month.iso])
         xlsx = Routes.address("/ledger/schools/{school}/act.xlsx", school, query: ["month": month.iso])
         statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)

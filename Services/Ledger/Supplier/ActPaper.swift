@@ -61,11 +61,14 @@ struct ActPaper: Sendable {
     /// Returns what each source is to pay, with its КБК where the payer has one.
     private func dues(_ visit: Visit) -> [Paper.Block] {
         guard !sources.isEmpty else { return [] }
-        let holders: String = act.payers.filter { $0 != .budget }.map { visit.words($0).lowercased() }
+        let holders: String = act.payers.filter { $0 != .budget && $0 != .cash }.map { visit.words($0).lowercased() }
             .joined(separator: ", ")
+        // An act without staff reads as it was signed.
+        let accounts: String =
+            act.payers.contains(.staff) ? visit.words(Fund.accounts) : visit.tr("Children's accounts")
         return Fund.allCases.filter { act.shares.part(of: $0) != .zero }.map { fund in
             let code: String? = contract.parties[.payer]?.expenseCodes[fund.rawValue]
-            let source: String = fund == .accounts ? "\(visit.words(fund)): \(holders)" : visit.words(fund)
+            let source: String = fund == .accounts ? "\(accounts): \(holders)" : visit.words(fund)
             let name: String = source + (code.map { " (\(visit.tr("KBK")) \($0))" } ?? "")
             return .fact("\(name), ₽", .money(act.shares.part(of: fund)))
         }
@@ -83,6 +86,10 @@ struct ActPaper: Sendable {
             blocks.append(.fact(visit.tr("Including VAT of %@ per cent, ₽", percent), .money(vat)))
         } else if supplier != nil {
             blocks.append(.text(visit.tr("Without VAT.")))
+        }
+        if act.shares.cash != .zero {
+            blocks.append(.fact(visit.tr("Cash that the supplier took at the till") + ", ₽", .money(act.shares.cash)))
+            blocks.append(.fact(visit.tr("Due to the supplier") + ", ₽", .money(act.due)))
         }
         blocks.append(.text(visit.tr("The supplier has served these meals, and the customer has accepted them.")))
         let part = Paper.Part(

@@ -7,7 +7,7 @@ import Web
 /// A source of the supplier's money. Each has its own debt, and is paid by its own order.
 enum Fund: String, CaseIterable, Sendable {
     case federal, regional, municipal
-    /// The children's accounts: the parents' money and subsidies.
+    /// Personal accounts: the money of parents and staff, and subsidies.
     case accounts
 
 }
@@ -19,7 +19,7 @@ extension Shares {
         case .federal: federal
         case .regional: regional
         case .municipal: municipal
-        case .accounts: amount - budget
+        case .accounts: amount - budget - cash
         }
     }
 
@@ -55,7 +55,7 @@ extension Visit {
         case .federal: tr("Federal budget")
         case .regional: tr("Regional budget")
         case .municipal: tr("Municipal budget")
-        case .accounts: tr("Children's accounts")
+        case .accounts: tr("Personal accounts")
         }
     }
 }

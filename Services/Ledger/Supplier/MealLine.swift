@@ -3,13 +3,16 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A sum split by payer: budget, subsidies and parents.
+/// A sum split by payer: budget, subsidies, parents, staff, and cash at the till.
 struct Shares: Sendable, Equatable {
     enum Payer: String, CaseIterable, Sendable {
         /// Categories of free and subsidised meals.
         case budget
         case subsidies
         case parents
+        case staff
+        /// Whoever paid in cash at the till, where the supplier has the money already.
+        case cash
         /// The sources of `budget`.
         case federal, regional, municipal
     }
@@ -20,9 +23,11 @@ struct Shares: Sendable, Equatable {
     /// Two sources of `budget`; the rest of it is municipal.
     var federal: Money = .zero
     var regional: Money = .zero
+    var staff: Money = .zero
+    var cash: Money = .zero
 
     var municipal: Money { budget - federal - regional }
-    var parents: Money { amount - budget - subsidies }
+    var parents: Money { amount - budget - subsidies - staff - cash }
 
     /// A payer's part, or the whole sum for nil.
     subscript(payer: Payer?) -> Money {
@@ -31,6 +36,8 @@ struct Shares: Sendable, Equatable {
         case .budget: budget
         case .subsidies: subsidies
         case .parents: parents
+        case .staff: staff
+        case .cash: cash
         case .federal: federal
         case .regional: regional
         case .municipal: municipal
@@ -41,17 +48,19 @@ struct Shares: Sendable, Equatable {
         Shares(
             amount: left.amount + right.amount, budget: left.budget + right.budget,
             subsidies: left.subsidies + right.subsidies, federal: left.federal + right.federal,
-            regional: left.regional + right.regional)
+            regional: left.regional + right.regional, staff: left.staff + right.staff, cash: left.cash + right.cash)
     }
 
     static func * (shares: Shares, count: Int) -> Shares {
         Shares(
             amount: shares.amount * count, budget: shares.budget * count, subsidies: shares.subsidies * count,
-            federal: shares.federal * count, regional: shares.regional * count)
+            federal: shares.federal * count, regional: shares.regional * count, staff: shares.staff * count,
+            cash: shares.cash * count)
     }
 }
 
-/// A charge, reversal, refund or correction in the supplier's account, or several that are alike.
+/// A charge, reversal, refund or correction in the supplier's account, a sale for cash or its undoing,
+/// or several that are alike.
 ///
 /// What goes back is below zero. A correction has no amount.
 struct MealLine: Sendable {
@@ -110,6 +119,9 @@ struct MealLine: Sendable {
             budget -= paid
             divided[index].subsidies = min(subsidies, divided[index].parents)
             subsidies -= divided[index].subsidies
+            // Nobody shares a purchase with a member of staff, or one for cash.
+            if whole.staff != .zero { divided[index].staff = divided[index].amount }
+            if whole.cash != .zero { divided[index].cash = divided[index].amount }
         }
         attributeClaims(to: &divided, of: pieces.map(\.subject), sign: sign)
         let corrected = day < month.first ? Month(of: day).first : nil
@@ -166,7 +178,9 @@ extension MealLine: Record {
         try self.init(
             day: row["day"], classMeal: row["class_meal"], portions: named ?? sold,
             isPartial: row["is_partial", as: Bool.self] && named == nil,
-            shares: Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidised"]),
+            shares: Shares(
+                amount: row["amount"], budget: row["budget"], subsidies: row["subsidised"], staff: row["staff"],
+                cash: row["cash"]),
             budgetOfMeals: row["budget_of_meals", as: JSON<[String: Money]>?.self]?.value ?? [:], count: row["count"],
             claims: row["claims", as: JSON<[Claim]>?.self]?.value ?? [])
     }
@@ -193,7 +207,8 @@ struct MealMovement: Sendable {
     let kind: String
     let what: String
     let madeAt: Date
-    let accountNumber: String
+    /// Nil for a sale for cash.
+    let accountNumber: String?
 }
 
 extension Transaction {
@@ -203,10 +218,10 @@ extension Transaction {
         return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
-                refunded_lines, charged, count(*) as count
+                refunded_lines, charged, staff, cash, count(*) as count
             from (\(Self.mealLines(of: school, in: month))) l
             group by day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
-                refunded_lines, charged
+                refunded_lines, charged, staff, cash
             """, as: MealLine.self
         ).map { $0.sourced(by: budgets, in: month) }
     }
@@ -217,7 +232,7 @@ extension Transaction {
         return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, 1 as count, kind, what, made_at,
-                claims, refunded_lines, charged,
+                claims, refunded_lines, charged, staff, cash,
                 (select m.number from meals_account m where m.id = l.account_id) as number
             from (\(Self.mealLines(of: school, in: month))) l where day = \(day)
             order by made_at, movement_id
@@ -231,7 +246,9 @@ extension Transaction {
 
     private static func mealLines(of school: UUID, in month: Month) -> SQL {
         """
-        select l.*, case when l.purchase = 'collective' and l.portions is null then l.what end as class_meal,
+        select l.movement_id, l.kind, l.account_id, l.what, l.portions, l.made_at, l.day, l.amount, l.budget,
+            l.subsidised, case when \(StaffAndCash.isOfStaff) then l.amount else 0 end as staff, 0::bigint as cash,
+            case when l.purchase = 'collective' and l.portions is null then l.what end as class_meal,
             case when l.kind = 'charge' then false else -l.amount <> (select k.amount from charge k where k.id = l.charge_id) end as is_partial,
             case when l.budget <> 0 and l.portions -> 1 is not null then (
                 select jsonb_object_agg(p.meal, p.amount) from budget_part p where p.movement_id = l.movement_id
@@ -245,6 +262,10 @@ extension Transaction {
             case when l.kind = 'refund' then (select r.lines from refund_request r where r.id = l.movement_id) end as refunded_lines,
             case when l.kind = 'refund' then (select k.amount from charge k where k.id = l.charge_id) else 0 end as charged
         from \(monthOfMeals(month, of: school))
+        union all
+        select sale_id, case target when 'drawer' then 'charge' else 'reversal' end, null, what, portions, made_at, day,
+            \(CashSales.signedAmount), 0, 0, 0, \(CashSales.signedAmount), null, false, null, null, null, 0
+        from cash_movement where school_id = \(school) and month = \(month.first)
         """
     }
 }

@@ -34,7 +34,8 @@ struct SupplierAccount: Sendable {
         let shares: Shares
         let isClosed: Bool
 
-        var total: Money { shares.amount }
+        /// What he was to be paid, which is without the cash that he took at the till.
+        var total: Money { shares.amount - shares.cash }
         /// The act's date in the account: the last day of its month.
         var day: Day { month.next.first - 1 }
     }
@@ -147,6 +148,12 @@ extension Transaction {
             }
             months[first] = shares
         }
+        let inCash: [(Day, Money)] = try rows(
+            """
+            select month, sum(\(CashSales.signedAmount))::bigint from cash_movement
+            where school_id = \(school) group by month
+            """, as: Day.self, Money.self)
+        for (first, cash) in inCash { months[first] = (months[first] ?? Shares()) + Shares(amount: cash, cash: cash) }
         let acts: [SupplierAccount.Act] = months.filter { $0.value != Shares() }.sorted { $0.key < $1.key }
             .map { first, shares in
                 .init(month: Month(of: first), shares: shares, isClosed: lastClosed.map { first <= $0 } ?? false)

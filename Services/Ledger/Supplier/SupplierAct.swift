@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the supplier served in an accounting month, and who paid for it (SM-11). Its total is the settlement's.
+/// What the supplier served in an accounting month, and who paid for it (SM-11). What is due of it is the settlement's.
 struct SupplierAct: Sendable, Equatable {
     enum Subject: Sendable, Hashable {
         case meal(String, ration: String, price: Money)
@@ -71,12 +71,17 @@ struct SupplierAct: Sendable, Equatable {
 
     var shares: Shares { rows.reduce(Shares()) { $0 + $1.shares } }
     var total: Money { shares.amount }
+    /// What is left to pay after the cash that the supplier took at the till.
+    var due: Money { shares.amount - shares.cash }
     var budget: Money { shares.budget }
     var parents: Money { shares.parents }
 
-    /// The payers that get a column: subsidies only if they paid anything.
+    /// The payers that get a column: subsidies, staff and cash only if they paid anything.
     var payers: [Shares.Payer] {
-        rows.contains { $0.shares.subsidies != .zero } ? [.budget, .subsidies, .parents] : [.budget, .parents]
+        let all: [Shares.Payer] = [.budget, .subsidies, .parents, .staff, .cash]
+        return all.filter { payer in
+            payer == .budget || payer == .parents || rows.contains { $0.shares[payer] != .zero }
+        }
     }
 
     /// The sources of the budget that paid anything.
@@ -115,6 +120,8 @@ extension Visit {
         case .budget: tr("Budget")
         case .subsidies: tr("Subsidies")
         case .parents: tr("Parents")
+        case .staff: tr("Staff")
+        case .cash: tr("In cash")
         case .federal: words(Fund.federal)
         case .regional: words(Fund.regional)
         case .municipal: words(Fund.municipal)

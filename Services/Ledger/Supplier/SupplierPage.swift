@@ -82,7 +82,10 @@ extension SupplierPage {
                 "\(visit.words($0.fund).lowercased()) \(visit.money($0.left))"
             }
             let owed: String = visit.tr("left to pay: %@", parts.joined(separator: "; "))
-            let paid: String = left == .zero ? visit.tr("nothing left to pay") : owed
+            var paid: String = left == .zero ? visit.tr("nothing left to pay") : owed
+            if act.shares.cash != .zero {
+                paid += " · " + visit.tr("without %@ taken in cash", visit.money(act.shares.cash))
+            }
             return Row(
                 title: visit.title(ofAct: act.month), address: ActPage.address(school, act.month),
                 words: act.isClosed ? paid : "\(visit.tr("not closed")) · \(paid)", amount: act.total, amountText: visit.money(act.total))

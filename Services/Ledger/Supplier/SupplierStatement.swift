@@ -55,12 +55,17 @@ struct SupplierStatement: Sendable {
         end = min(months.upperBound.next.first - 1, visit.today)
         opening = account.debt(after: months.lowerBound.previous)
         closing = account.debt(after: months.upperBound)
-        let acts = account.acts.filter { months.contains($0.month) && $0.total != .zero }
-        let served = acts.map { act in
+        let acts = account.acts.filter { months.contains($0.month) && ($0.total != .zero || $0.shares.cash != .zero) }
+        let served = acts.flatMap { act -> [Line] in
             let title = visit.title(ofAct: act.month)
-            return Line(
+            let whole: Line = Line(
                 day: min(act.day, visit.today), title: act.isClosed ? title : "\(title) (\(visit.tr("not closed")))",
-                address: ActPage.address(contract.school, act.month), served: act.total, paid: nil)
+                address: ActPage.address(contract.school, act.month), served: act.shares.amount, paid: nil)
+            guard act.shares.cash != .zero else { return [whole] }
+            let inCash: String = visit.tr("Cash that the supplier took at the till")
+            let cash: Line = Line(
+                day: whole.day, title: inCash, address: whole.address, served: nil, paid: act.shares.cash)
+            return [whole, cash]
         }
         let paid = account.payments.filter { months.contains(Month(of: $0.paidOn)) }.map { payment in
             let page = Routes.address("/ledger/schools/{school}/supplier/payments/{order}", contract.school, payment.reverses ?? payment.id)

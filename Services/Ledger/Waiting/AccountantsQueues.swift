@@ -20,6 +20,7 @@ struct AccountantsQueues {
 
         // What is still to be paid.
         lines += try payments(in: tx)
+        lines.append(try formerStaff(in: tx))
 
         // Certificates.
         lines.append(
@@ -53,6 +54,16 @@ struct AccountantsQueues {
             WaitingLine(title: visit.tr("Payments to credit"), count: queue.ready.count, address: address),
             WaitingLine(title: visit.tr("Unclear payments"), count: queue.unclear.count, address: address),
         ]
+    }
+
+    private func formerStaff(in tx: borrowing Transaction) throws -> WaitingLine {
+        let count: Int? = try tx.first(
+            """
+            select count(*) from meals_account
+            where school_id = \(school) and is_staff and not is_open and balance <> 0
+            """, as: Int.self)
+        return WaitingLine(
+            title: visit.tr("Former staff with money or a debt"), count: count ?? 0, address: "/canteen/staff-accounts")
     }
 
     private func refunds(in tx: borrowing Transaction) throws -> WaitingLine {

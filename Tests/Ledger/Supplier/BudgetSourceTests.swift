@@ -101,7 +101,7 @@ extension SchoolOfTests {
             // A program of the last release names no source.
             _ = try await accountant.post("\(root)/supplier/payments", Self.payment("4726,68", from: "", number: 2))
             let split: String = try await accountant.get("\(root)/supplier").body
-            #expect(split.contains("Платежами без источника покрыто: счета детей"))
+            #expect(split.contains("Платежами без источника покрыто: лицевые счета"))
             #expect(try await school.dues().isEmpty)
             #expect(try await !accountant.get("/ledger/desk").body.contains("Неоплаченные акты поставщика"))
             #expect(try await school.firstDifference() == nil)

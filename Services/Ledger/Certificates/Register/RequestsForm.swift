@@ -34,7 +34,8 @@ struct RequestsForm {
         let number = typed.map { text in text.groupedDigits.flatMap { CertificateNumbers.isWellFormed($0) ? $0 : nil } ?? text }
         try await database.transaction { [outbox] tx in
             try tx.requireRegister(school)
-            guard let child = try tx.accounts(.typed(code), at: visit.now).first(where: { $0.schoolID == school })?.personID else {
+            let found: [Account] = try tx.pupilsAccounts(.typed(code), at: visit.now)
+            guard let child = found.first(where: { $0.schoolID == school })?.personID else {
                 throw FieldErrors(inputs.account, visit.tr("No account has this number or code. Check the digits on the contract."))
             }
             // To activate under another number than the child's is to decide for that number.

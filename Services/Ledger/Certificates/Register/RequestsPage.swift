@@ -90,7 +90,7 @@ extension RequestsPage {
     private static func waiting(
         at school: UUID, typed: String?, at now: Date, in tx: borrowing Transaction
     ) throws -> (rows: [Waiting], total: Int) {
-        let found = try typed.map { try tx.accounts(.typed($0), at: now).map(\.personID) }
+        let found = try typed.map { try tx.pupilsAccounts(.typed($0), at: now).map(\.personID) }
         let only: SQL = found.map { "a.person_id = any(\($0))" } ?? "true"
         let listed = try tx.records(
             """
