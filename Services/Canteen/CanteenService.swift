@@ -55,7 +55,7 @@ import Web
                     },
                     .batch(AccountChanged.self) { changes, tx, _ in
                         try WhenLedgerAnswers.remember(changes.map { ($0.event.account, $0.epoch) }, rule: VersionRule(for: changes), in: tx)
-                    }.kept(in: "account_hint").needing(revision: 2),
+                    }.kept(in: "account_hint").needing(revision: 3),
                     .batch(RefundPosted.self) { refunds, tx, _ in
                         try WhenLedgerAnswers.remember(refunds.map { ($0.event.account, $0.epoch) }, in: tx)
                         try KnownCharges.remember(refunds, in: tx)

@@ -36,17 +36,20 @@ struct DifferencesPage: Page {
 
 extension DifferencesPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (listed, children, comparedAt, zone) = try await database.read { tx in
+        let (listed, numbers, comparedAt, zone) = try await database.read { tx in
             guard let school = try Directory.schools(of: visit.viewer, .seePurchases, in: tx).first else { throw Problem.notFound }
             let listed = try SaleDifference.list(of: school.id, limit: Self.maximumRows + 1, in: tx)
-            let children = try Directory.children(Array(Set(listed.map(\.difference.personID))), in: tx)
+            let people: [UUID] = Array(Set(listed.map(\.difference.personID)))
+            let numbers: [(UUID, String)] =
+                try Directory.children(people, in: tx).map { ($0.id, $0.accountNumber) }
+                + StaffAccount.of(people, in: tx).map { ($0.person, $0.number) }
             // The row that marks where comparing begins has no `until`.
             let comparedAt = try tx.first(
                 "select finished_at from sales_comparison where finished_at is not null and until is not null order by 1 desc limit 1",
                 as: Date.self)
-            return (listed, Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { $1 }), comparedAt, school.zone)
+            return (listed, Dictionary(numbers, uniquingKeysWith: { $1 }), comparedAt, school.zone)
         }
-        let rows = listed.prefix(Self.maximumRows).map { Row($0, child: children[$0.difference.personID], visit) }
+        let rows = listed.prefix(Self.maximumRows).map { Row($0, account: numbers[$0.difference.personID], visit) }
         title = visit.tr("Differences between sales and accounts")
         compared = comparedAt.map { visit.tr("Last compared: %@", Format(visit.language, zone: zone).moment($0, now: visit.now)) }
         open = rows.filter { $0.address != nil }
@@ -61,7 +64,7 @@ extension DifferencesPage {
 }
 
 extension DifferencesPage.Row {
-    fileprivate init(_ listed: SaleDifference.Listed, child: ChildRecord?, _ visit: Visit) {
+    fileprivate init(_ listed: SaleDifference.Listed, account: String?, _ visit: Visit) {
         let difference = listed.difference
         let facts = [
             visit.format.date(difference.day, thisYear: visit.today.year), difference.what, visit.format.money(difference.amount),
@@ -69,7 +72,7 @@ extension DifferencesPage.Row {
         let outcome =
             listed.isSettled
             ? difference.kind.settlement(visit) : listed.isChecked ? visit.tr("Checked by the accountant.") : difference.kind.advice(visit)
-        who = child.map { visit.tr("account %@", $0.accountNumber) } ?? ""
+        who = account.map { visit.tr("account %@", $0) } ?? ""
         what = facts.joined(separator: " · ")
         words = "\(difference.kind.finding(visit)) \(outcome)"
         address =

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -68,7 +69,7 @@ struct FedDay: Sendable, Equatable {
             from (
                 select m.sale_id, m.person_id, m.day, m.meal, sum(m.cost) as cost, sum(m.subsidy) as subsidy,
                     sum(m.budget) as budget
-                from \(booked.movements(of: people)) m group by m.sale_id, m.person_id, m.day, m.meal
+                from \(booked.movements(of: people)) m where not m.is_staff group by m.sale_id, m.person_id, m.day, m.meal
             ) sold group by person_id, day having sum(cost) <> 0 or sum(subsidy) <> 0
             """
         ) { row in
@@ -126,7 +127,7 @@ extension BookedMonth {
     /// Returns a subquery of the month's charges, refunds, corrections and reversals as Ledger answered them.
     ///
     /// Its columns are `id, sale_id, person_id, day, meal, kind, made_at, amount`, and the meals' part of the amount:
-    /// `cost, budget, subsidy`.
+    /// `cost, budget, subsidy`. `is_staff` marks what staff bought, which belongs in no sheet.
     ///
     /// Each row moves its sale from one state to the next. A refund that names no lines returns the buffet's goods first.
     /// Subsidies pay a sale's meals before its goods. A correction has no amount: it moves a part between payers.
@@ -134,7 +135,8 @@ extension BookedMonth {
         let days = Set(month.days + (1...Self.daysBefore).map { month.first - $0 } + sums.map(\.day)).sorted()
         let narrowed: SQL = people.map { "and s.person_id = any(\($0))" } ?? ""
         return """
-            (select m.id, s.id as sale_id, s.person_id, s.day, s.meal, m.kind, m.made_at, m.amount, m.cost, m.budget, m.subsidy
+            (select m.id, s.id as sale_id, s.person_id, s.day, s.meal, m.kind, m.made_at, m.amount, m.cost, m.budget, m.subsidy,
+                (select true from \(Directory.adults) adult where adult.person_id = s.person_id) is not null as is_staff
             from sale s
             cross join lateral (
                 select a.charge_id, a.charged_at, a.withdrawn_in, coalesce(a.charged_kopecks, s.amount_kopecks) as whole,

@@ -29,6 +29,8 @@ struct MonthAgreement: Sendable, Equatable {
     let sold: Money
     let budget: Money
     let buffet: Money
+    /// What staff bought, which is in no sheet and no part of `buffet`.
+    let staff: Money
 
     /// Returns each payer whose sold and booked totals differ, with the days on which they differ.
     static func differences(sold: [MealMonthSum], booked: [MealMonthSum]) -> [Difference] {
@@ -47,7 +49,8 @@ struct MonthAgreement: Sendable, Equatable {
         let sums = try transaction.records(
             """
             with line as materialized (
-                select m.id, m.sale_id, m.kind, m.day, m.amount, m.cost, coalesce(m.made_at >= \(booked.until)::timestamptz, false) as is_late
+                select m.id, m.sale_id, m.kind, m.day, m.amount, m.cost, m.is_staff,
+                    coalesce(m.made_at >= \(booked.until)::timestamptz, false) as is_late
                 from \(booked.movements()) m
             ), part as (
                 select day, category_id, amount_kopecks as amount,
@@ -55,17 +58,25 @@ struct MonthAgreement: Sendable, Equatable {
                         or sale_id in (select sale_id from line where is_late and kind = 'charge') as is_late
                 from budget_part where school_id = \(booked.school) and month = \(booked.month.first)
             )
-            select day, category_id, is_late, sum(amount)::bigint as amount, sum(buffet)::bigint as buffet from (
-                select day, category_id, is_late, amount, 0 as buffet from part
-                union all select day, null, is_late, -amount, 0 from part
-                union all select day, null, is_late, amount, amount - cost from line
+            select day, category_id, is_late, sum(amount)::bigint as amount, sum(buffet)::bigint as buffet,
+                sum(staff)::bigint as staff
+            from (
+                select day, category_id, is_late, amount, 0 as buffet, 0 as staff from part
+                union all select day, null, is_late, -amount, 0, 0 from part
+                union all select day, null, is_late, amount, case when is_staff then 0 else amount - cost end,
+                    case when is_staff then amount else 0 end
+                from line
             ) paid group by day, category_id, is_late
             """
         ) { row in
             let sum = try MealMonthSum(day: row["day"], categoryID: row["category_id"], amount: row["amount"])
-            return try (sum: sum, isLate: row["is_late", as: Bool.self], buffet: row["buffet", as: Money.self])
+            return try (
+                sum: sum, isLate: row["is_late", as: Bool.self], buffet: row["buffet", as: Money.self],
+                staff: row["staff", as: Money.self]
+            )
         }
         (sold, buffet) = (sums.map(\.sum.amount).total, sums.map(\.buffet).total)
+        staff = sums.map(\.staff).total
         budget = sums.filter { $0.sum.categoryID != nil }.map(\.sum.amount).total
         let now = Self.differences(sold: sums.map(\.sum), booked: booked.sums)
         let then = booked.isClosed ? now : Self.differences(sold: sums.filter { !$0.isLate }.map(\.sum), booked: booked.sums)
@@ -89,9 +100,13 @@ struct AgreementShown: Encodable, Sendable, Equatable {
         let format = naming.visit.format
         let counted = naming.booked.until.map { format.moment($0, now: visit.now) } ?? ""
         (state, isWrong, isWaiting) = (agreement.state.rawValue, agreement.state == .differs, agreement.state == .waiting)
-        let sums = [agreement.sold - agreement.buffet, agreement.buffet, agreement.sold].map(format.money)
+        let sums = [agreement.sold - agreement.buffet - agreement.staff, agreement.buffet, agreement.sold].map(format.money)
         let verdict =
             switch agreement.state {
+            case .agrees where agreement.staff != .zero:
+                visit.tr(
+                    "The sheets agree with the books to the kopeck: meals %@, the buffet %@ and staff %@ make %@.",
+                    sums[0], sums[1], format.money(agreement.staff), sums[2])
             case .agrees where agreement.buffet == .zero: visit.tr("The sheets agree with the books to the kopeck: %@.", sums[2])
             case .agrees:
                 visit.tr("The sheets agree with the books to the kopeck: meals %@ and the buffet %@ make %@.", sums[0], sums[1], sums[2])
@@ -104,7 +119,7 @@ struct AgreementShown: Encodable, Sendable, Equatable {
         sentence = isClaimed ? "\(verdict) \(visit.tr("Of it the budget paid %@.", format.money(agreement.budget)))" : verdict
         differences = agreement.differences.map { one in
             visit.tr(
-                "%@: sold for %@, in the books %@. Days: %@.", one.category.map(naming.category) ?? visit.tr("Children's accounts"),
+                "%@: sold for %@, in the books %@. Days: %@.", one.category.map(naming.category) ?? visit.tr("Personal accounts"),
                 format.money(one.sold), format.money(one.booked), format.list(of: one.days))
         }
         let first = naming.isNamed ? nil : agreement.differences.flatMap(\.days).min()

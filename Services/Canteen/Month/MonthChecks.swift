@@ -26,6 +26,8 @@ struct MonthChecks: Sendable {
             case pupil(UUID)
             case schoolClass(UUID)
             case till(String)
+            /// Members of staff together, whom the check does not name.
+            case staff
         }
 
         let kind: Kind
@@ -146,7 +148,11 @@ struct MonthChecks: Sendable {
             where \(ofMonth) and till_id is not null and local_sequence is not null
             group by till_name, day having max(local_sequence)::numeric - min(local_sequence) >= count(distinct local_sequence)
             """, as: String.self, Day.self, [Int64].self)
-        return sales.map { Finding(kind: .unsettled, subject: .pupil($0.1), day: $0.2, amount: $0.3) }
+        let people: [UUID: PersonRecord] = try Directory.people(sales.map(\.1), in: transaction)
+        return sales.map { _, buyer, day, amount -> Finding in
+            let subject: Finding.Subject = people[buyer]?.isPupil == false ? .staff : .pupil(buyer)
+            return Finding(kind: .unsettled, subject: subject, day: day, amount: amount)
+        }
             + numbers.filter { !DayReport.missing(among: $0.2).isEmpty }.map { Finding(kind: .notSent, subject: .till($0.0), day: $0.1) }
     }
 }

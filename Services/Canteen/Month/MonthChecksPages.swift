@@ -103,6 +103,10 @@ struct MonthChecksPage: Page {
             let sheet = Routes.address(
                 "/canteen/schools/{school}/meal-sheet", booked.school, query: ["month": booked.month.iso, "class": id])
             return Item(who: naming.schoolClass(id), schoolClass: nil, days: list, amount: nil, address: sheet)
+        case .staff:
+            return Item(
+                who: naming.visit.tr("Staff"), schoolClass: nil, days: list,
+                amount: format.money(findings.map(\.amount).total), address: dayReport)
         case .till(let name):
             return Item(who: name, schoolClass: nil, days: list, amount: nil, address: dayReport)
         }

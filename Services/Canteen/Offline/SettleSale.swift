@@ -81,7 +81,7 @@ struct SettleSale {
         return Settled(sale: stored, isKept: true)
     }
 
-    /// Returns the buyer, who is a pupil of the school now or was one when he ate.
+    /// Returns the buyer, who learns or works at the school now, or did when he ate.
     private func buyer(on day: Day, in transaction: borrowing Transaction) throws -> UUID {
         do {
             return try sale.buyerID(in: transaction)
@@ -90,7 +90,8 @@ struct SettleSale {
             let wasHere = try Directory.stays(ofPupils: [person], in: transaction).contains { stay in
                 stay.schoolID == sale.school && (0...Self.daysAfterMove).contains { stay.includes(day - $0) }
             }
-            guard wasHere else { throw SellGoods.Refused.noPupilHere }
+            let hasWorkedHere: Bool = try StaffAccount.of([person], in: transaction).first?.school == sale.school
+            guard wasHere || hasWorkedHere else { throw SellGoods.Refused.noPupilHere }
             return person
         }
     }

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The data that a till needs to sell offline: the goods of today and the next days, and the pupils who may buy.
+/// The data that a till needs to sell offline: the goods of today and the next days, and the pupils and staff who may buy.
 struct TillSupply: Encodable, Sendable {
     struct OnDay: Encodable, Sendable {
         let day: Day
@@ -45,6 +45,8 @@ struct TillSupply: Encodable, Sendable {
         let unchecked: [UUID]
         /// The pupil's free-meal categories with what is left of their rates, one list for each of `days`.
         let covers: [[Coverage.Offer]]
+        /// True for a member of staff, who is found by card alone.
+        let isStaff: Bool
     }
 
     struct Place: Encodable, Sendable {
@@ -78,6 +80,7 @@ struct TillSupply: Encodable, Sendable {
             days.append(OnDay(day: day, prices: list.id, items: list.items))
         }
         let children = try Directory.pupils(ofSchool: school.id, in: tx).filter { !$0.hasLeft }
+            + StaffAccount.buyers(at: school.id, in: tx)
         let ids = children.map(\.id)
         let cards = try KnownCard.numbers(of: ids, in: tx)
         let blocked = try CardHolder.blockedNumbers(of: ids, in: tx)
@@ -109,12 +112,14 @@ struct TillSupply: Encodable, Sendable {
             return Pupil(
                 person: child.id, name: child.listedName,
                 className: child.className?.description ?? "", accent: child.accent.rawValue,
-                numbers: [child.accountNumber, child.pupilCode], cards: cards[child.id] ?? [], free: hint?.free, limit: hint?.limit,
+                numbers: child.isStaff ? [] : [child.accountNumber, child.pupilCode],
+                cards: cards[child.id] ?? [], free: hint?.free, limit: hint?.limit,
                 limitLeft: hint?.limitLeft, aside: aside[child.id], diets: (diets[child.id] ?? []).map { $0.words(visit) },
                 banned: bans[child.id].map { bans in products.compactMap { bans.ban(on: $0)?.item } } ?? [],
                 meals: own.map { $0[child.id] ?? [] },
                 served: (servings[child.id] ?? []).map { ServedMeal($0, visit) }, blockedCards: blocked[child.id] ?? [],
-                allergic: marks.allergic, unchecked: marks.unchecked, covers: coverage.map { $0[child.id]?.offers ?? [] })
+                allergic: marks.allergic, unchecked: marks.unchecked, covers: coverage.map { $0[child.id]?.offers ?? [] },
+                isStaff: child.isStaff)
         }
     }
 }

@@ -18,6 +18,9 @@ struct PurchaseRoutes {
         book.page("/canteen/sales", .seePurchases, about: .anySchool, inputs: DayReportPage.query) {
             try await DayReportPage(for: $0, .seePurchases, database)
         }
+        book.page("/canteen/staff-accounts", .topUpAtDesk, about: .anySchool) {
+            try await StaffAccountsPage(for: $0, database)
+        }
         let repeated = RepeatedMealForm(database: database, outbox: outbox)
         book.post(
             "/canteen/schools/{school}/sales/{sale}/repetition", .topUpAtDesk, about: .school(parameter: "school"),

@@ -38,7 +38,11 @@ extension Eater {
     ) throws -> [UUID: Eater] {
         guard !children.isEmpty else { return [:] }
         func classID(_ child: ChildRecord) -> UUID? { classOf[child.id]?.id ?? child.classID }
-        let grades = Dictionary(children.map { ($0.id, (classOf[$0.id]?.name ?? $0.className)?.grade) }, uniquingKeysWith: { $1 })
+        // Staff eat what the eldest pupils do.
+        func grade(_ child: ChildRecord) -> Int? {
+            child.isStaff ? 11 : (classOf[child.id]?.name ?? child.className)?.grade
+        }
+        let grades = Dictionary(children.map { ($0.id, grade($0)) }, uniquingKeysWith: { $1 })
         let eaters = try transaction.records(
             """
             select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,

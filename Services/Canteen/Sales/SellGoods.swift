@@ -186,7 +186,7 @@ struct SellGoods {
             }
         }
         // A card of another school opens no purse here.
-        guard let child = try Directory.child(person, in: transaction), child.schoolID == school else {
+        guard try FindBuyer.buyer(person, school: school, in: transaction) != nil else {
             throw Refused.noPupilHere
         }
         return person

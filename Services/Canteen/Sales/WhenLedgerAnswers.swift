@@ -163,13 +163,16 @@ enum WhenLedgerAnswers {
         try transaction.execute(
             """
             insert into account_hint as known
-                (person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day, is_open, version)
+                (person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day, is_open, version,
+                    school_id, account_number)
             select * from unnest(\(states.map(\.personID)), \(states.map(\.balance)),
                 \(states.map { $0.held ?? .zero }), \(states.map(\.dailyLimit)), \(states.map(\.spentToday)),
-                \(states.map(\.day)), \(states.map(\.isOpen)), \(sorted.map(\.version)))
+                \(states.map(\.day)), \(states.map(\.isOpen)), \(sorted.map(\.version)),
+                \(states.map(\.schoolID)), \(states.map(\.accountNumber)))
             on conflict (person_id) do update set balance_kopecks = excluded.balance_kopecks, held_kopecks = excluded.held_kopecks,
                 daily_limit_kopecks = excluded.daily_limit_kopecks, spent_kopecks = excluded.spent_kopecks,
-                day = excluded.day, is_open = excluded.is_open, version = excluded.version, heard_at = now()
+                day = excluded.day, is_open = excluded.is_open, version = excluded.version, heard_at = now(),
+                school_id = excluded.school_id, account_number = excluded.account_number
             where excluded.version \(rule.comparison) known.version
             """)
     }

@@ -3,13 +3,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Finds the buyer at a till: by card, or without one by the pupil's name or account number.
+/// Finds the buyer at a till: a pupil or a member of staff by card, a pupil also by name or account number.
 enum FindBuyer {
     enum Found: Sendable {
         case one(ChildRecord)
         /// Several pupils match; the cashier chooses one.
         case several([ChildRecord])
-        /// The card belongs to this pupil but is blocked.
+        /// The card belongs to this buyer but is blocked.
         case blocked(ChildRecord)
         case nobody
     }
@@ -45,10 +45,16 @@ enum FindBuyer {
         }
     }
 
-    /// Finds the pupil who owns a card; a card from another school gives `.nobody`, blocked or not.
+    /// Returns the school's pupil, even one who has left, or the member of its staff with this id.
+    static func buyer(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> ChildRecord? {
+        if let child = try Directory.child(id, in: transaction) { return child.schoolID == school ? child : nil }
+        return try Directory.staffAsBuyers(ofSchool: school, among: [id], in: transaction).first
+    }
+
+    /// Finds the buyer who owns a card; a card from another school gives `.nobody`, blocked or not.
     static func card(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
-        guard let holder = try CardHolder.of(text, in: transaction), let child = try Directory.child(holder.person, in: transaction),
-            child.schoolID == school
+        guard let holder = try CardHolder.of(text, in: transaction),
+            let child = try buyer(holder.person, school: school, in: transaction)
         else { return .nobody }
         return holder.isBlocked ? .blocked(child) : .one(child)
     }
@@ -56,8 +62,8 @@ enum FindBuyer {
     /// As ``card(_:school:in:)``, but a number that fits the cards of two pupils gives both.
     private static func typedCard(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
         let found = try CardHolder.all(typed: text, in: transaction).compactMap { holder in
-            try Directory.child(holder.person, in: transaction).map { (child: $0, isBlocked: holder.isBlocked) }
-        }.filter { $0.child.schoolID == school }
+            try buyer(holder.person, school: school, in: transaction).map { (child: $0, isBlocked: holder.isBlocked) }
+        }
         guard found.count < 2 else { return .several(found.map(\.child)) }
         guard let one = found.first else { return .nobody }
         return one.isBlocked ? .blocked(one.child) : .one(one.child)
@@ -68,9 +74,9 @@ enum FindBuyer {
         [child.listedName, child.className?.text].compactMap(\.self).joined(separator: ", ")
     }
 
-    /// Finds the pupil whom the cashier chose from a list, by id, labelled as in that list.
+    /// Finds the buyer whom the cashier chose from a list, by id, labelled as in that list.
     static func person(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> Found {
-        guard let child = try Directory.child(id, in: transaction), child.schoolID == school, !child.hasLeft else { return .nobody }
+        guard let child = try buyer(id, school: school, in: transaction), !child.hasLeft else { return .nobody }
         let classmates = try child.classID.map { try Directory.pupils(of: $0, in: transaction) } ?? []
         return .one(classmates.first { $0.id == id } ?? child)
     }

@@ -22,3 +22,5 @@ create table cash_movement (
 create index cash_movement_of_month on cash_movement (school_id, month, day);
 create trigger cash_movement_never_changes before update or delete or truncate on cash_movement
     for each statement execute function refuse_change();
+
+alter table booked_day add column cash bigint;               -- null: summed up before cash was booked

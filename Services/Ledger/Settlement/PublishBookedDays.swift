@@ -48,41 +48,54 @@ struct PublishBookedDays: RepeatedWork {
         // A charge that was taken back stands among the lines with its way back.
         let booked = try transaction.records(
             """
-            select b.school_id,
+            with charged as (select b.school_id,
                 (count(distinct t.id) filter (where t.kind = 'charge') - count(distinct t.id) filter (where t.kind = 'reversal'))::integer as sales,
                 sum(t.moved)::bigint as amount
             from organisation_line t join school_books b on b.supplier_id = t.line_of
             where t.kind in ('charge', 'reversal') and t.made_at >= \(bounds.lowerBound) and t.made_at < \(until)
                 and b.time_zone = \(zone.identifier) and \(schools.allows("b.school_id"))
-            group by b.school_id order by b.school_id
+            group by b.school_id
+            ), in_cash as (
+                select b.school_id, sum(\(CashSales.signedAmount))::bigint as cash
+                from school_books b join cash_movement c on c.school_id = b.school_id
+                where c.month = \(Month(of: day).first) and c.day = \(day) and c.made_at < \(until)
+                    and b.time_zone = \(zone.identifier) and \(schools.allows("b.school_id"))
+                group by b.school_id
+            )
+            select school_id, coalesce(sales, 0) as sales, coalesce(amount, 0) as amount, coalesce(cash, 0) as cash
+            from charged full join in_cash using (school_id) order by school_id
             """
         ) { row in
-            try (school: row["school_id", as: UUID.self], sales: row["sales", as: Int.self], amount: row["amount", as: Money.self])
+            try (
+                school: row["school_id", as: UUID.self], sales: row["sales", as: Int.self],
+                amount: row["amount", as: Money.self], cash: row["cash", as: Money.self]
+            )
         }
         guard !booked.isEmpty else { return 0 }
         let ids = booked.map { UUID.derived(from: $0.school, "booked day \(day)") }
         let told = try transaction.records(
             """
-            insert into booked_day as known (id, school_id, day, sales, amount, until, version)
-            select id, school, \(day), sales, amount, \(until), 1
-            from unnest(\(ids), \(booked.map(\.school)), \(booked.map(\.sales)), \(booked.map(\.amount)))
-                as t (id, school, sales, amount)
+            insert into booked_day as known (id, school_id, day, sales, amount, cash, until, version)
+            select id, school, \(day), sales, amount, cash, \(until), 1
+            from unnest(\(ids), \(booked.map(\.school)), \(booked.map(\.sales)), \(booked.map(\.amount)),
+                \(booked.map(\.cash))) as t (id, school, sales, amount, cash)
             on conflict (id) do update set sales = excluded.sales, amount = excluded.amount, until = excluded.until,
-                version = known.version + 1
+                cash = excluded.cash, version = known.version + 1
             where excluded.until > known.until
-                and (excluded.sales <> known.sales or excluded.amount <> known.amount or excluded.until = \(bounds.upperBound))
+                and (excluded.sales <> known.sales or excluded.amount <> known.amount or excluded.until = \(bounds.upperBound)
+                    or excluded.cash <> coalesce(known.cash, 0))
             returning \(columns)
             """, Self.event)
         try outbox.publish(told, in: transaction)
         return told.count
     }
 
-    private static let columns: SQL = "id, school_id, day, sales, amount, until, version"
+    private static let columns: SQL = "id, school_id, day, sales, amount, cash, until, version"
 
     private static func event(_ row: DatabaseRow) throws -> DayBooked {
         try DayBooked(
             bookID: row["id"], version: row["version"], schoolID: row["school_id"], day: row["day"], count: row["sales"],
-            amount: row["amount"], until: row["until"])
+            amount: row["amount"], until: row["until"], cash: row["cash"])
     }
 
     /// Returns a page of all published days, for republishing.

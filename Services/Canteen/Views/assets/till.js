@@ -289,7 +289,7 @@
       if (owners.length) return owners;
       const parts = plain(text).split(/\s+/).filter(Boolean);
       if ((parts[0] || "").length < 2) return [];
-      return supply.pupils.filter((pupil) => pupil.numbers.some((one) => plain(one) === parts[0]) || parts.every((part) => plain(pupil.name).split(" ").some((name) => name.startsWith(part))));
+      return supply.pupils.filter((pupil) => pupil.numbers.some((one) => plain(one) === parts[0]) || !pupil.isStaff && parts.every((part) => plain(pupil.name).split(" ").some((name) => name.startsWith(part))));
     }
 
     const tell = (name, text) => { part(name).hidden = !text; part(name).replaceChildren(make("b", {}, text || "")); };
