@@ -3,6 +3,7 @@ import re
 import uuid
 from typing import Any
 
+import pytest
 from conftest import DESK, PHONE, mean_it, press, submit
 from playwright.sync_api import Page, expect
 
@@ -33,8 +34,7 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
         page.keyboard.press(key)
         assert focused(page) == names[place + 1]
     # To the remarks about the pupil, and back.
-    page.keyboard.press("ArrowRight")
-    page.keyboard.press("ArrowRight")
+    page.keyboard.press("Control+ArrowRight")
     assert focused(page).startswith("написать")
     asked: list[str] = []
 
@@ -60,6 +60,51 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
     expect(cells.nth(3)).to_have_value("н")
     expect(cells.nth(0)).to_have_value("5")
+
+
+LESSONS_IN_SIGHT = """book => {
+    const [left, right] = [book.querySelector("thead .who"), book.querySelector("thead .open")]
+        .map(one => one.getBoundingClientRect());
+    return [...book.querySelectorAll("thead a")].map(one => one.getBoundingClientRect())
+        .filter(one => one.left >= left.right - 2 && one.right <= right.left + 2).length;
+}"""
+# A long name, and a long quarter whatever today's date is.
+CROWD = """addEventListener("DOMContentLoaded", () => {
+    document.querySelector("[data-grid] tbody .who")?.append(" Константинопольская-Преображенская Александра");
+    for (const name of document.querySelectorAll("[data-grid=lessons] .who")) {
+        const cell = name.closest("thead") ? "<th><a href='#'><b>28</b><small>ноя</small></a></th>" : "<td>5</td>";
+        name.insertAdjacentHTML("afterend", cell.repeat(20));
+    }
+})"""
+
+
+def test_fifteen_lessons_stay_in_sight_beside_a_long_name(visitor: Any) -> None:
+    page = open_lesson(visitor("class-teacher"))
+    page.add_init_script(CROWD)
+    page.reload()
+    book = page.locator("[data-grid]")
+    assert book.evaluate(LESSONS_IN_SIGHT) >= 15
+    tabs = page.get_by_role("navigation", name="Журнал", exact=True).get_by_role("link")
+    for name in tabs.all_inner_texts():
+        tabs.filter(has_text=name).click()
+        expect(tabs.filter(has_text=name)).to_have_attribute("aria-current", "true")
+
+
+def test_arrows_lead_across_lessons_and_save_on_the_way(visitor: Any) -> None:
+    page = open_lesson(visitor("class-teacher"))
+    page.get_by_role("link", name="Прошлый урок").click()
+    if not page.locator("thead .open + th a").count():
+        pytest.skip("the quarter has had one lesson")
+    cell = page.locator(f"main table input[name='{page.locator(CELLS).nth(7).get_attribute('name')}']")
+    first, mark = page.url, "4" if cell.input_value() != "4" else "5"
+    cell.fill(mark)
+    page.keyboard.press("ArrowRight")
+    page.wait_for_url(lambda url: "#" in url and "saved" not in url)
+    expect(cell).to_be_focused()
+    page.keyboard.press("ArrowLeft")
+    page.wait_for_url(lambda url: url.split("#")[0] == first)
+    expect(cell).to_be_focused()
+    expect(cell).to_have_value(mark)
 
 
 def test_two_people_in_one_lesson_see_both_marks(visitor: Any) -> None:

@@ -102,6 +102,8 @@ package struct GradebookPage: Page {
     /// The open lesson for a telephone.
     let keypad: String
     let lessons: Pager
+    /// Nil for a substitute, who knows this lesson alone.
+    private(set) var tabs: LinkRow?
     let openDayNumber: String
     let openMonth: String
     let saved: String?
@@ -261,6 +263,7 @@ extension GradebookPage {
             ?? (!errors.messages.isEmpty && early.question == nil
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
                 : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)
+        if hasRemarks { tabs = GradebookTab.lessons.row(read.key.classID, group: read.key.groupID, subject, visit) }
     }
 
     /// What stands there now beside what he typed, field by field in the order of the page.

@@ -41,6 +41,7 @@ package struct RegisterPage: Page {
     let period: String
     let periods: Pager
     let gradebook: String
+    let tabs: LinkRow
     /// The address of the PDF with these pages of the class's printed register.
     let pdf: String
     let columns: [Column]
@@ -77,6 +78,7 @@ extension RegisterPage {
             TeacherAddress.register(learners.classID, group: learners.part, query: ["period": $0, "subject": read.subject])
         }
         gradebook = TeacherAddress.gradebook(learners.classID, read.subject, nil, nil, group: learners.part)
+        tabs = GradebookTab.register.row(learners.classID, group: learners.part, read.subject, visit)
         pdf = TeacherAddress.printedRegister(
             learners.classID, group: learners.part, query: ["period": period.key, "subject": read.subject])
         columns = read.lessons.flatMap { lesson in

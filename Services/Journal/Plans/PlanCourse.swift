@@ -43,6 +43,16 @@ struct PlanUse: Sendable, Equatable {
         while last < count, joined.contains(last + 1) { last += 1 }
         return first...last
     }
+
+    /// Returns how the gradebook follows `plan`, which is its present one without `line`.
+    func following(_ plan: UUID, without line: Int) -> PlanUse {
+        func renumbered(_ number: Int) -> Int { number > line ? number - 1 : number }
+        // The next line takes over a lesson that the deleted one began.
+        let kept: Set<Int> = joined.subtracting(joined.contains(line) ? [line] : [line + 1])
+        return PlanUse(
+            plan: plan, count: count - 1, joined: Set(kept.map(renumbered)),
+            places: places.map { Place(lesson: $0.lesson, line: renumbered($0.line)) })
+    }
 }
 
 /// The assignment of a plan's lines to a year's lessons, in order (KT-2).
@@ -102,6 +112,17 @@ struct PlanCourse: Sendable {
         guard left.count <= free.count else { return [] }
         let last = Array(free.suffix(left.count)) + left
         return stride(from: 0, to: last.count, by: 2).map { last[$0].lowerBound...last[$0 + 1].upperBound }
+    }
+
+    /// Returns ``use`` for a plan without `line`. If that line's lesson has been held, no later topic moves.
+    func following(_ plan: UUID, without line: Int, held: Set<PlanLesson>) -> PlanUse {
+        let shorter: PlanUse = use.following(plan, without: line)
+        guard let own = lesson(of: line), held.contains(where: { $0 >= own }),
+            let next = lessons.first(where: { $0 > own }), let first = lines(of: next)?.lowerBound
+        else { return shorter }
+        var pinned: PlanUse = PlanCourse(shorter, lessons).placing(first > line ? first - 1 : first, at: next)
+        pinned.places += shorter.places.filter { $0.lesson > next }
+        return pinned
     }
 
     /// Returns ``use`` with a line pinned to a lesson. Existing pins on that lesson and later ones are dropped.

@@ -319,7 +319,8 @@ for (const menu of document.querySelectorAll(".help")) {
   addEventListener("click", (event) => { if (!menu.contains(event.target)) menu.open = false; });
 }
 
-// The gradebook: Enter and the arrows lead down and up the open column; → leads to the next one and to what belongs to the pupil, ← back.
+// The gradebook: Enter and the arrows lead down and up the open column; ← and → lead to the next column, and on to the next lesson.
+// Behind the last lesson, and by Ctrl+→, → leads to what belongs to the pupil.
 // Behind the last cell is the button that saves, and Ctrl+Enter presses it from anywhere.
 for (const book of document.querySelectorAll("[data-grid]")) {
   const rows = [...book.querySelectorAll("tr")].map((row) => [...row.querySelectorAll("input[data-cell]")]);
@@ -331,7 +332,7 @@ for (const book of document.querySelectorAll("[data-grid]")) {
   // Where it stands among the others, for at an edge it stays in view; a wide screen shows what comes after it too.
   const show = () => {
     const end = before.offsetLeft - book.firstElementChild.offsetLeft + before.offsetWidth + open.offsetWidth, rest = book.scrollWidth - end;
-    book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, book.clientWidth / 3)) - book.clientWidth;
+    book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, book.clientWidth / 7)) - book.clientWidth;
   };
   // A press on a lesson that is not open leads to the same pupil's cell in it.
   if (book.dataset.grid === "lessons") book.addEventListener("click", (event) => {
@@ -341,6 +342,16 @@ for (const book of document.querySelectorAll("[data-grid]")) {
     link.click();
   });
   const go = (to) => { to?.focus(); to?.select?.(); };
+  // What was typed is saved on the way to another lesson: the page that comes back goes on, unless something was refused.
+  const swapOnward = (next) => { try { const last = sessionStorage.onward; sessionStorage.onward = next; return last; } catch { return ""; } };
+  const onward = swapOnward("");
+  if (onward && /[?&]saved=/.test(location.search)) location.replace(onward);
+  const openLesson = (link, cell) => {
+    link.hash = cell.closest("tr").querySelector("input[data-cell]").id;
+    if (!save || !hasTyped(form)) return link.click();
+    swapOnward(link.href);
+    form.requestSubmit(save);
+  };
   if (before) {
     show();
     // Once more when everything has its width; then one goes on where the address says.
@@ -373,8 +384,17 @@ for (const book of document.querySelectorAll("[data-grid]")) {
       return;
     }
     const { value, selectionStart, selectionEnd } = event.target;
-    const isAtEnd = selectionStart === value.length, isAtStart = selectionEnd === 0;
+    const isAtEnd = selectionEnd === value.length && !event.shiftKey, isAtStart = selectionStart === 0 && !event.shiftKey;
     const row = rows.find((one) => one.includes(event.target)), column = row.indexOf(event.target);
+    const neighbours = {
+      ArrowLeft: isAtStart && !column && before, ArrowRight: isAtEnd && !row[column + 1] && !event.ctrlKey && open?.nextElementSibling,
+    };
+    const lesson = book.dataset.grid === "lessons" && !event.altKey && neighbours[event.key] && neighbours[event.key].querySelector("a");
+    if (lesson) {
+      event.preventDefault();
+      // A key that is held down stops at the lesson's edge.
+      return event.repeat || openLesson(lesson, event.target);
+    }
     const steps = {
       Enter: cells[at + 1] || save, ArrowDown: cells[at + 1], ArrowUp: cells[at - 1],
       ...(isAtEnd && { ArrowRight: row[column + 1] || beside(event.target) }), ...(isAtStart && column && { ArrowLeft: row[column - 1] }),

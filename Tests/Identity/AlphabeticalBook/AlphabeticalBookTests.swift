@@ -2,6 +2,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Logging
 import Postgres
 import Support
 import Tables
@@ -43,9 +44,14 @@ import Testing
             _ = try await admit("Котов Илья Ильич", "P9")
             #expect(try await [office.file("P8"), office.file("P9")] == ["К-42", "К-43"])
             let entry = "\(office.path)/alphabetical-book/\(try await school.id("P9").text)"
+            let round = PublishPersonalFiles(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+            #expect(try await round.round() >= 5)
             #expect(try await browser.post(entry, ["file": "к42"]).body.contains("id=\"file-wrong\""))
             #expect(try await browser.post(entry, ["file": "К-50", "address": "пер. Тихий, 1"]).status == .seeOther)
             #expect(try await office.told().contains { $0.fileNumber == "К-50" })
+            #expect(try await [round.round(), round.round()] == [1, 0])
+            let files = try await school.database.read { try PublishPersonalFiles.page(after: nil, limit: 100, in: $0) }
+            #expect(Set(files.map(\.number)).intersection(["В-1", "К-43", "К-50"]) == ["В-1", "К-50"])
 
             let found = try await browser.get("\(office.path)/alphabetical-book?q=50").body
             #expect(found.contains("пер. Тихий, 1") && !found.contains("Козлова"))

@@ -61,6 +61,12 @@ import Web
         try await Self.set("5", for: school.masha, SeededYear.algebra, .period(1), at: school)
         try await Self.set("3", for: school.egor, SeededYear.algebra, .period(4), at: school)
         try await Self.set("4", for: school.egor, SeededYear.algebra, .year, at: school)
+        let files = [(school.school, 2, "Б-14"), (school.school, 1, "Я-99"), (UUID.v7(), 3, "Я-99")].map {
+            PersonalFileChanged(fileID: .v7(), version: $1, schoolID: $0, personID: school.masha, number: $2)
+        }
+        for file in files {
+            try await school.database.transaction { try PersonalFiles.remember([Received(file)], in: $0) }
+        }
         try await school.serve(at: SeededYear.end) { client in
             let teacher = try await school.reader(school.classTeacher, client)
             let path = "/journal/classes/\(school.schoolClass.text)/book.pdf?period=2026"
@@ -135,16 +141,17 @@ import Web
     private static func number(of page: String) -> Substring? { page.firstMatch(of: /(\d+) · сторона/)?.1 }
 
     private static func holdOtherSheets(_ book: PrintedSpreads, absences: Int) throws {
-        func sheet(_ title: String) throws -> String { try #require(book.pages.dropFirst().first { $0.contains(title) }, "\(title)") }
+        func sheet(_ title: String) throws -> String { try #require(book.pages.dropFirst(2).first { $0.contains(title) }, "\(title)") }
         #expect(book.pages.allSatisfy { $0.contains("Набережная") && $0.contains("Классный журнал 7 «Б»") && $0.contains("2026/27") })
         for secret in [SeededYear.remark, SeededYear.comment, "Причина", "Отменённая", "Зотова", "болезн", "у/п", "н/п"] {
             #expect(!book.pages.contains { $0.contains(secret) }, "\(secret)")
         }
         for title in ["Английский язык, 2 группа", "Общие сведения об учениках", "Пропущенные дни и уроки", "Сводная ведомость"] {
-            let line = try #require(book.pages[0].split(separator: "\n").first { $0.contains(title) }, "\(title)")
+            let line = try #require(book.pages[1].split(separator: "\n").first { $0.contains(title) }, "\(title)")
             #expect(line.split(separator: " ").last == number(of: try sheet(title)), "\(title)")
         }
         #expect(try sheet("Общие сведения").contains(/Агапов Саша Ивановна +ж +07\.03\.2013/))
+        #expect(try sheet("Общие сведения").contains("Б-14") && !book.pages.joined().contains("Я-99"))
         let total = try #require(try sheet("Пропущенные дни").split(separator: "\n").first { $0.contains("Весь класс") })
         #expect(total.split(separator: " ").dropLast().last == "\(absences)")
         let last = try #require(book.pages.last)

@@ -14,6 +14,23 @@ import Testing
 
     private func lessons(_ count: Int) -> [PlanLesson] { (0..<count).map { PlanLesson(day: first + 7 * $0, number: 2) } }
 
+    @Test("Deleting a line that has been taught moves no later topic; deleting one to come moves them up") func deleted() {
+        for seed in 0..<300 {
+            var random = SeededGenerator(seed: seed)
+            let all = lessons(14)
+            let joined = Set((0..<3).map { _ in 2 + random.below(11) })
+            let course = PlanCourse(PlanUse(plan: plan, count: 12, joined: joined), all)
+            let line = 1 + random.below(12)
+            let held = Set(all.prefix(random.below(8)))
+            let after = PlanCourse(course.following(plan, without: line, held: held), all)
+            let topics = Array(1...12).filter { $0 != line }
+            let now = after.taken.dropFirst(held.count).map { $0?.map { topics[$0 - 1] } ?? [] }
+            let before = course.taken.dropFirst(held.count).map { $0?.filter { $0 != line } ?? [] }
+            let (nowShown, beforeShown) = (now.filter { !$0.isEmpty }, before.filter { !$0.isEmpty })
+            #expect(nowShown == beforeShown && Array(now.prefix(nowShown.count)) == nowShown, "seed \(seed)")
+        }
+    }
+
     @Test("KT-2: however lines are joined and placed, each is counted once, and joining the last pairs leaves none") func generated() {
         for seed in 0..<300 {
             var random = SeededGenerator(seed: seed)

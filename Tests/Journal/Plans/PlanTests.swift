@@ -158,10 +158,26 @@ import Web
             let classTeacher = try await biology(school, client, as: school.classTeacher)
             Palace.isWhole(try await classTeacher.browser.get(desk.address()))
             let form = ["plan": plan, "line": "1", "topic": "Чужая", "text": "Тема\nЧужая", "join": "2", "lesson": "2026-11-20/3"]
-            for path in ["/new", "/preview", "/line", "/joins", "/place", "/withdrawal"] {
+            for path in ["/new", "/preview", "/line", "/joins", "/place", "/withdrawal", "/deletion"] {
                 #expect(try await classTeacher.send(path, form) == .forbidden, "\(path)")
             }
             #expect(try await desk.browser.get(try await history(school, client).address()).status == .notFound)
+        }
+    }
+
+    @Test("A line is deleted once, however often its form is sent, and the plan with it is gone") func deletion() async throws {
+        let school = School()
+        try await school.story { client in
+            let desk = try await biology(school, client)
+            let plan = try await desk.bring(20).plan
+            try await desk.send("/preview", ["plan": plan])
+            #expect(try await desk.topic("2026-11-13/3") == "Тема 4")
+            for _ in 1...2 { #expect(try await desk.send("/deletion", ["plan": plan, "line": "4"]) == .seeOther) }
+            #expect(try await desk.send("/deletion", ["plan": plan, "line": "5"]) == .conflict)
+            #expect(try await desk.topic("2026-11-13/3") == "Тема 5")
+            let lines = try await school.database.rows("select topic from plan_line order by number", as: String.self)
+            let left = (1...20).filter { $0 != 4 }.map { "Тема \($0)" }
+            #expect(lines == left)
         }
     }
 

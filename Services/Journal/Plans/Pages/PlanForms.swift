@@ -108,6 +108,44 @@ struct PlanForms {
         }
     }
 
+    /// Deletes a line by giving the gradebooks a plan without it, so that the same form sent twice deletes one line.
+    ///
+    /// It reaches the same gradebooks as a correction. Each goes on with the topic that it would have had next.
+    func delete(_ visit: Visit) async throws -> Answer {
+        let inputs = PlanInputs.deleting
+        let (seen, number) = try await visit.formReader().read(inputs.plan, inputs.line)
+        return try await database.transaction { tx in
+            let planned = try PlannedBook(visit, isChanging: true, in: tx)
+            let id: UUID = .derived(from: seen, "without \(number) for \(planned.book.id.text)")
+            let done: Answer = .seeOther(planned.address(line: max(1, number - 1), isSaved: true))
+            let present: UUID? = planned.year.use(of: planned.book)?.plan
+            if present == id { return done }
+            guard present == seen, let plan = try LessonPlan.find(seen, in: tx) else { throw Self.replaced }
+            var lines: [PlanLine] = try PlanLine.of(plan.id, in: tx)
+            guard lines.indices.contains(number - 1), lines.count > 1 else { throw Problem.notFound }
+            lines.remove(at: number - 1)
+            let isCorrected: Bool = planned.mayCorrect(plan, visit)
+            let shorter: LessonPlan =
+                try isCorrected
+                ? LessonPlan(
+                    id: id, scope: plan.scope, count: lines.count, author: plan.author, authorName: plan.authorName,
+                    madeAt: visit.now, account: nil)
+                : Self.plan(id, for: planned.scope, count: lines.count, visit, in: tx)
+            if try LessonPlan.find(id, in: tx) == nil { try shorter.save(lines, in: tx) }
+            for entry in planned.followers(of: plan.id) where isCorrected || entry.isOwn || entry.book == planned.book {
+                guard let course = planned.year.course(of: entry.book) else { continue }
+                let use: PlanUse = course.following(id, without: number, held: planned.year.held(by: entry.book))
+                try planned.year.save(use, of: entry.book, school: planned.scope.school, in: tx)
+            }
+            try tx.execute(
+                """
+                delete from lesson_plan
+                where id = \(plan.id) and \(isCorrected) and not exists (select from plan_use where plan_id = \(plan.id))
+                """)
+            return done
+        }
+    }
+
     func setLimit(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let minutes = try await visit.formReader().read(PlanInputs.firstGrade)

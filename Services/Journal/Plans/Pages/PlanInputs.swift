@@ -33,6 +33,11 @@ enum PlanInputs {
             .tr("Choose one."), read: { PlanLesson(key: $0) }, written: { $0.key })
     }
 
+    struct Deleting: Inputs {
+        let plan = PlanInputs.plan
+        let line = PlanInputs.line
+    }
+
     struct Correcting: Inputs {
         let plan = PlanInputs.plan
         let line = PlanInputs.line
@@ -53,5 +58,6 @@ enum PlanInputs {
     static let taking = Taking()
     static let joining = Joining()
     static let placing = Placing()
+    static let deleting = Deleting()
     static let correcting = Correcting()
 }

@@ -26,6 +26,8 @@ struct PlanLinePage: Page {
     let joinable: Int?
     /// The line that may get a lesson of its own again.
     let splittable: Int?
+    /// Where the line is deleted; nil for a plan's only line.
+    let deleting: String?
 }
 
 extension PlanLinePage {
@@ -75,6 +77,8 @@ extension PlanLinePage {
                 label: visit.tr("Put it on the lesson"), hint: visit.tr("The topics after it follow in their order."))
         joining = Routes.address("/journal/groups/{group}/plan/joins", book.id, query: query)
         joinable = number < stored.count && !course.use.joined.contains(number + 1) ? number + 1 : nil
+        deleting =
+            stored.count > 1 ? Routes.address("/journal/groups/{group}/plan/deletion", book.id, query: query) : nil
         splittable = [number, number + 1].first(where: course.use.joined.contains)
     }
 }

@@ -27,6 +27,7 @@ struct PlanPage: Page {
     let section = "gradebook"
     let heading: String
     let gradebook: String
+    let tabs: LinkRow
     let saved: String?
     /// The plan's ID; nil if the gradebook follows no plan, and then `figures` and `lines` are nil too.
     private(set) var plan: UUID?
@@ -65,6 +66,7 @@ extension PlanPage {
         title = visit.tr("Lesson plan")
         heading = planned.title
         gradebook = TeacherAddress.gradebook(book.classID, book.subject, nil, nil, group: book.groupID)
+        tabs = GradebookTab.plan.row(book.classID, group: book.groupID, book.subject, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         bringing = planned.entry.mayChange ? planned.importAddress : nil
         guard let stored = read.plan, let course = planned.course,

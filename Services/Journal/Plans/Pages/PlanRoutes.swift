@@ -45,6 +45,10 @@ package enum PlanRoutes {
         book.post("/journal/groups/{group}/plan/joins", .enterLessons, about: group, inputs: PlanInputs.joining.and(subject)) {
             try await forms.join($0)
         }
+        let deletion: String = "/journal/groups/{group}/plan/deletion"
+        book.post(deletion, .enterLessons, about: group, inputs: PlanInputs.deleting.and(subject)) {
+            try await forms.delete($0)
+        }
         book.post("/journal/groups/{group}/plan/withdrawal", .enterLessons, about: group, inputs: subject) { try await forms.leave($0) }
         book.form(
             "/journal/schools/{school}/homework-limit", .closePeriods, about: .school(parameter: "school"), inputs: PlanInputs.firstGrade,

@@ -41,6 +41,7 @@ struct ClassControlWorksPage: Page {
     let className: String
     let period: String
     let periods: Pager
+    let tabs: LinkRow
     /// Links to the subjects that the user teaches in the class; nil with fewer than two.
     let subjects: LinkRow?
     let subject: String
@@ -89,6 +90,7 @@ extension ClassControlWorksPage {
                     .init($0, link(read.period.key, $0), isCurrent: $0 == read.subject)
                 })
         self.subject = read.subject
+        tabs = GradebookTab.controlWorks.row(schoolClass, group: read.learners.part, read.subject, visit)
         works = read.norms.works.filter { (read.period.starts...read.period.ends).contains($0.day) }.map { work in
             let note = [read.group(of: work.key), work.by, work.reason].compactMap(\.self).joined(separator: " · ")
             let isOwn =

@@ -53,6 +53,7 @@ struct SubjectResultsPage: Page {
     let alarm: String?
     /// The address of the subject's gradebook; nil for behaviour, which has no lessons.
     let gradebook: String?
+    let tabs: LinkRow?
     /// The address of the class's behaviour marks; nil on that page itself, or if the user may not set them.
     let behaviour: String?
     let isTyped: Bool
@@ -110,6 +111,7 @@ extension SubjectResultsPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = errors.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
         gradebook = read.behaviour == nil ? TeacherAddress.gradebook(read.record.id, read.subject, nil, nil, group: read.group) : nil
+        tabs = gradebook.map { _ in GradebookTab.results.row(read.record.id, group: read.group, read.subject, visit) }
         behaviour =
             read.setsBehaviour && read.behaviour == nil ? Self.address(read.record.id, Behaviour.subject, read.year, read.part) : nil
         isTyped = form.typed != nil

@@ -135,6 +135,7 @@ import Web
             let everybody = Set(history.grades.keys)
             var rows = Dictionary(uniqueKeysWithValues: history.names.map { ($1, Set([$0])) })
             for grade in [7, 10] { rows["\(grade)-е классы"] = everybody.filter { history.grades[$0] == grade } }
+            rows["5–9-е классы"] = everybody.filter { (5...9).contains(history.grades[$0] ?? 0) }
             rows["Итого"] = everybody
             for (year, quarter, end) in periods {
                 let address = reported.ofSchool + "/view?kind=class-teacher&year=\(year)&part=\(quarter == 0 ? "year" : "\(quarter)")"
@@ -157,7 +158,9 @@ import Web
                     let own = try await ShownReport.read(by: head, at: row.name.address)
                     #expect(own.figure("СОУ")?.text == row.cells[2].text && own.figure("Учеников на конец")?.text == row.cells[6].text)
                 }
-                for cell in (table.rows.last?.cells ?? []).dropFirst(3).prefix(11) where cell.text != "0" {
+                let stage = try #require(table.rows.first { $0.name.text == "5–9-е классы" })
+                let totals = [stage.cells, table.rows.last?.cells ?? []].flatMap { $0.dropFirst(3).prefix(11) }
+                for cell in totals where cell.text != "0" {
                     #expect("\(try await ShownReport.read(by: head, at: cell.address).lines().count)" == cell.text, "\(cell.address ?? "")")
                 }
                 let teachers = try await ShownReport.read(by: head, at: address.replacing("class-teacher", with: "teacher"))

@@ -2,20 +2,21 @@ import Foundation
 import Kernel
 import Web
 
-/// The rows of a table by class: one per class, a subtotal per grade of several classes, and a grand total.
+/// The rows of a table by class: one per class, subtotals by grade and by stage, and a grand total.
 struct ClassRows {
     struct Row {
         let title: String
         let classes: [ReportClass]
         /// What narrows a list to these classes.
         let filter: ReportFilter
-        /// The level of the same report about this row's classes; nil for the grand total.
+        /// The level of the same report about this row's classes; nil for a stage and for the grand total.
         let level: ReportLevel?
 
         var isTotal: Bool { level?.kind != .schoolClass }
 
         func filter(list: String, subject: String? = nil) -> ReportFilter {
-            ReportFilter(list: list, grade: filter.grade, schoolClass: filter.schoolClass, subject: subject)
+            ReportFilter(
+                list: list, stage: filter.stage, grade: filter.grade, schoolClass: filter.schoolClass, subject: subject)
         }
     }
 
@@ -29,9 +30,14 @@ struct ClassRows {
             rows += classes.map {
                 Row(title: $0.name.text, classes: [$0], filter: ReportFilter(schoolClass: $0.id), level: .schoolClass($0.id))
             }
-            guard parallels.count > 1, classes.count > 1 else { continue }
-            let title = ReportScope.title(ofGrade: grade, visit)
-            rows.append(Row(title: title, classes: classes, filter: ReportFilter(grade: grade), level: .parallel(grade)))
+            if parallels.count > 1, classes.count > 1 {
+                let title = ReportScope.title(ofGrade: grade, visit)
+                let filter: ReportFilter = ReportFilter(grade: grade)
+                rows.append(Row(title: title, classes: classes, filter: filter, level: .parallel(grade)))
+            }
+            guard let stage = SchoolStage.ending(with: grade, among: parallels.map(\.grade)) else { continue }
+            let own: [ReportClass] = parallels.filter { stage.includes(grade: $0.grade) }.flatMap(\.classes)
+            rows.append(Row(title: stage.title(visit), classes: own, filter: ReportFilter(stage: stage), level: nil))
         }
         let all = parallels.flatMap(\.classes)
         if all.count > 1 { rows.append(Row(title: visit.tr("In all"), classes: all, filter: ReportFilter(), level: nil)) }

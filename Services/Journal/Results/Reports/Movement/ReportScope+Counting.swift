@@ -22,7 +22,7 @@ extension ReportScope {
         return PupilMovement(stays, days.mapValues { $0.beginning(on: begins) })
     }
 
-    /// Returns a row per class, a subtotal per grade of several classes, and a total; names link to narrowed reports.
+    /// Returns a row per class, subtotals by grade and by stage, and a total; names link to narrowed reports.
     ///
     /// - Parameter cells: makes a row's figures from its classes and the filter that narrows lists to them.
     func rowsByClass(_ report: any SchoolReport.Type, _ visit: Visit, cells: ([UUID], ReportFilter) -> [ReportCell]) -> [ReportRow] {
@@ -35,6 +35,9 @@ extension ReportScope {
         for (grade, own) in parallels {
             rows += own.map { row($0.name.text, [$0], ReportFilter(schoolClass: $0.id)) }
             if own.count > 1, parallels.count > 1 { rows.append(row(Self.title(ofGrade: grade, visit), own, ReportFilter(grade: grade))) }
+            guard let stage = SchoolStage.ending(with: grade, among: parallels.map(\.grade)) else { continue }
+            let all: [ReportClass] = classes.filter { stage.includes(grade: $0.name.grade) }
+            rows.append(row(stage.title(visit), all, ReportFilter(stage: stage)))
         }
         return rows + [row(title(visit), classes, ReportFilter())]
     }

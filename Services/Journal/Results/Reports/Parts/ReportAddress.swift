@@ -28,6 +28,7 @@ package enum ReportLevel: Sendable, Equatable {
 /// What of a report is shown: the list behind a figure, or a part of its rows. A filter only ever leaves rows out.
 struct ReportFilter: Sendable, Equatable {
     var list: String?
+    var stage: SchoolStage?
     var grade: Int?
     var schoolClass: UUID?
     var subject: String?
@@ -45,6 +46,7 @@ struct ReportQuery: Inputs {
     let grade = Input.whole("grade", in: 0...13)
     let chosen = ResultPartInputs()
     let list = Input.line("list", maximumLength: 30)
+    let onlyStage = Input.whole("stage", in: 1...3)
     let onlyGrade = Input.whole("parallel", in: 0...13)
     let onlyClass = Input.identifier("class")
     let subject = Input.storedName("subject")
@@ -56,7 +58,8 @@ struct ReportQuery: Inputs {
 
     func filter(_ visit: Visit) -> ReportFilter {
         ReportFilter(
-            list: visit.query(list), grade: visit.query(onlyGrade), schoolClass: visit.query(onlyClass), subject: visit.query(subject),
+            list: visit.query(list), stage: visit.query(onlyStage).flatMap(SchoolStage.init(rawValue:)),
+            grade: visit.query(onlyGrade), schoolClass: visit.query(onlyClass), subject: visit.query(subject),
             group: visit.query(group), teacher: visit.query(teacher), month: visit.query(month), week: visit.query(week),
             pupil: visit.query(pupil))
     }
@@ -109,7 +112,7 @@ package struct ReportAddress: Sendable, Equatable {
         return [
             "kind": kind, "school": named, "grade": grade, "year": year, "part": part?.key, "list": filter.list, "parallel": filter.grade,
             "class": filter.schoolClass, "subject": filter.subject, "group": filter.group, "teacher": teacher, "month": filter.month,
-            "week": filter.week, "pupil": filter.pupil,
+            "week": filter.week, "pupil": filter.pupil, "stage": filter.stage?.rawValue,
         ]
     }
 }

@@ -123,6 +123,7 @@ package struct ReportScope: Sendable {
         let asked = all.filter { record in
             (own.first ?? record.id) == record.id && (filter.schoolClass ?? record.id) == record.id
                 && (grade ?? record.name.grade) == record.name.grade && (filter.grade ?? record.name.grade) == record.name.grade
+                && filter.stage?.includes(grade: record.name.grade) != false
         }
         var stays = try SchoolStays(school: school.id, classes: asked.map(\.id), in: tx)
         if let horizon = timetable.calendar.horizon {
@@ -287,7 +288,8 @@ extension ReportScope {
     func address(_ report: any SchoolReport.Type, _ narrower: ReportFilter) -> String {
         var list = address
         list.filter = ReportFilter(
-            list: narrower.list, grade: narrower.grade ?? filter.grade, schoolClass: narrower.schoolClass ?? filter.schoolClass,
+            list: narrower.list, stage: narrower.stage ?? filter.stage,
+            grade: narrower.grade ?? filter.grade, schoolClass: narrower.schoolClass ?? filter.schoolClass,
             subject: narrower.subject ?? filter.subject, group: narrower.group ?? filter.group, teacher: narrower.teacher ?? filter.teacher,
             month: narrower.month ?? filter.month, week: narrower.week ?? filter.week, pupil: narrower.pupil)
         return list.page(report)
@@ -309,6 +311,7 @@ extension ReportScope {
     func title(_ visit: Visit) -> String {
         if let id = filter.schoolClass, let one = classes.first(where: { $0.id == id }) { return one.name.text }
         if let grade = filter.grade { return Self.title(ofGrade: grade, visit) }
+        if let stage = filter.stage { return stage.title(visit) }
         return switch level {
         case .school: visit.tr("The whole school")
         case .parallel(let grade): Self.title(ofGrade: grade, visit)

@@ -1,0 +1,36 @@
+import Foundation
+import Web
+
+/// The pages of one gradebook, which stand side by side as tabs.
+enum GradebookTab: CaseIterable, Sendable {
+    case lessons, register, plan, controlWorks, results
+
+    /// Returns the row of tabs with this one open.
+    ///
+    /// - Parameter group: nil for the whole class.
+    func row(_ schoolClass: UUID, group: UUID?, _ subject: String, _ visit: Visit) -> LinkRow {
+        let query: TeacherAddress.Query = ["subject": subject]
+        let links: [LinkRow.Link] = Self.allCases.map { tab in
+            let address: String =
+                switch tab {
+                case .lessons: TeacherAddress.gradebook(schoolClass, subject, nil, nil, group: group)
+                case .register: TeacherAddress.register(schoolClass, group: group, query: query)
+                case .plan: Routes.address("/journal/groups/{group}/plan", group ?? schoolClass, query: query)
+                case .controlWorks: TeacherAddress.controlWorks(schoolClass, group: group, query: query)
+                case .results: TeacherAddress.results(schoolClass, group: group, query: query)
+                }
+            return LinkRow.Link(tab.title(visit), address, isCurrent: tab == self)
+        }
+        return LinkRow(visit.tr("Gradebook"), links)
+    }
+
+    private func title(_ visit: Visit) -> String {
+        switch self {
+        case .lessons: visit.tr("Lessons")
+        case .register: visit.tr("The whole period")
+        case .plan: visit.tr("Lesson plan")
+        case .controlWorks: visit.tr("Tests and exams")
+        case .results: visit.tr("Results")
+        }
+    }
+}
