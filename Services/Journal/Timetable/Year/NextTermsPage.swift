@@ -18,6 +18,7 @@ struct NextTermsPage: Page {
     let proposal: String?
     let terms: [SchoolYearPage.Line]
     let wrongTerms: String?
+    let holidays: PublicHolidays.Offer?
 }
 
 extension NextTermsPage {
@@ -39,5 +40,6 @@ extension NextTermsPage {
             SchoolYearPage.line($0, shown.indices.contains($0) ? shown[$0] : nil, form)
         }
         wrongTerms = errors?["terms"]
+        holidays = PublicHolidays(within: shown, calendar, today: visit.today).offer(form)
     }
 }

@@ -40,9 +40,15 @@ struct SchoolYearForms {
 
     /// Replaces the terms of this school year and later ones with those in the form; earlier years stay.
     func terms(_ visit: Visit) async throws -> Answer {
-        let terms = try Self.typedTerms(try await visit.formReader(), visit)
+        let reader: FormReader = try await visit.formReader()
+        let terms = try Self.typedTerms(reader, visit)
+        let withHolidays: Bool = try reader.read(Self.term.withHolidays)
         return try await save(visit) { school, tx in
-            let begin = try SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: visit.today)
+            let calendar: SchoolCalendar = try SchoolCalendar.of(school: school, in: tx)
+            let begin = calendar.firstDay(ofYearWith: visit.today)
+            if withHolidays {
+                try PublicHolidays(within: terms, calendar, today: visit.today).store(at: school, in: tx)
+            }
             try tx.execute("delete from term where school_id = \(school) and ends_on >= \(begin)")
             try Self.insert(terms, school: school, in: tx)
         }
@@ -52,8 +58,14 @@ struct SchoolYearForms {
     func nextTerms(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let days = ComingYear(today: visit.today).days
-        let terms = try Self.typedTerms(try await visit.formReader(), within: days, visit)
+        let reader: FormReader = try await visit.formReader()
+        let terms = try Self.typedTerms(reader, within: days, visit)
+        let withHolidays: Bool = try reader.read(Self.term.withHolidays)
         _ = try await save(visit) { school, tx in
+            if withHolidays {
+                let calendar: SchoolCalendar = try SchoolCalendar.of(school: school, in: tx)
+                try PublicHolidays(within: terms, calendar, today: visit.today).store(at: school, in: tx)
+            }
             try tx.execute("delete from term where school_id = \(school) and starts_on between \(days.lowerBound) and \(days.upperBound)")
             try Self.insert(terms, school: school, in: tx)
         }

@@ -10,6 +10,8 @@ struct TermInputs: Inputs {
     /// Refuses a row that has a day and no name.
     /// The page sends it; without it such a row is left out, which programs rely on.
     let needsNames = Input.tick("needs-names")
+    /// Makes the public holidays within the terms days without lessons.
+    let withHolidays: Input<Bool> = Input.tick("with-holidays")
     let name = Input.line("name-{row}", .tr("Name"), maximumLength: 40).optional
     let starts = Input.day("starts-{row}", .tr("First day"))
     let ends = Input.day("ends-{row}", .tr("Last day"))

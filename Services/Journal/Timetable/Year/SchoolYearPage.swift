@@ -49,6 +49,7 @@ struct SchoolYearPage: Page {
     let proposal: String?
     let terms: [Line]
     let wrongTerms: String?
+    let holidays: PublicHolidays.Offer?
     let special: [SpecialDay]
     let addingDay: [Field]
     let week: WeekCount
@@ -115,6 +116,7 @@ extension SchoolYearPage {
         let known = isNew ? UsualYear.terms(from: begin) : calendar.terms.filter { $0.ends >= begin }
         terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
         wrongTerms = errors?["terms"]
+        holidays = PublicHolidays(within: known, calendar, today: visit.today).offer(form)
         special = Self.unusualDays(read, school: school, visit)
         addingDay = Self.unusualDayFields(form)
         week = WeekCount(calendar, school: school, form)

@@ -2,16 +2,27 @@ import Kernel
 
 /// The default terms and bells, proposed to a school that has entered none. They are not stored until it saves.
 enum UsualYear {
-    /// - Parameter begin: the first day of the year.
+    /// Returns four quarters. The first begins with September, the others on Mondays.
+    ///
+    /// - Parameter begin: a day of the calendar year in which the school year begins.
     static func terms(from begin: Day) -> [SchoolCalendar.Term] {
-        typealias MonthDay = (month: Int, day: Int)
-        let quarters: [(first: MonthDay, last: MonthDay)] = [
-            ((9, 1), (10, 25)), ((11, 3), (12, 30)), ((1, 12), (3, 22)), ((3, 31), (5, 26)),
+        func day(_ month: Int, _ day: Int) -> Day {
+            Day(year: begin.year + (month < 7 ? 1 : 0), month: month, day: day) ?? begin
+        }
+        func monday(from first: Day) -> Day {
+            let monday: Day = (first + 6).monday
+            return monday.isWorkingDay ? monday : monday + 7
+        }
+        func workingDay(by last: Day) -> Day { last.isWorkingDay ? last : workingDay(by: last - 1) }
+        let autumn: Day = monday(from: day(11, 1))
+        let spring: Day = monday(from: day(3, 31))
+        // Nine days of holidays lie between a Friday and the Monday after next.
+        let quarters: [(starts: Day, ends: Day)] = [
+            (day(8, 31).adding(workingDays: 1), autumn - 10), (autumn, workingDay(by: day(12, 30))),
+            (monday(from: day(1, 9)), spring - 10), (spring, workingDay(by: day(5, 26))),
         ]
-        func day(_ date: MonthDay) -> Day? { Day(year: begin.year + (date.month < 7 ? 1 : 0), month: date.month, day: date.day) }
-        return quarters.enumerated().compactMap { index, quarter in
-            guard let starts = day(quarter.first), let ends = day(quarter.last) else { return nil }
-            return SchoolCalendar.Term(name: "\(index + 1) четверть", starts: starts, ends: ends)
+        return quarters.enumerated().map { index, quarter in
+            SchoolCalendar.Term(name: "\(index + 1) четверть", starts: quarter.starts, ends: quarter.ends)
         }
     }
 
