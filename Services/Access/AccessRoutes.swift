@@ -39,6 +39,9 @@ struct AccessRoutes {
         WardrobeForm(database: database).add(to: &book)
         VisitorRoutes(parts: parts).add(to: &book)
         let (ofSchool, export) = (RouteSubject.school(parameter: "school"), SchoolExport(database: database))
+        book.page("/access/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
+            try await EntranceNeeds.page(for: $0, database)
+        }
         book.page("/access/schools/{school}/year-change/line", .changeYear, about: ofSchool) { try await YearChangeLine(for: $0, database) }
         book.file("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData, inputs: SchoolExport.year) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "access", in: parts.database)

@@ -16,6 +16,7 @@ struct CardRoutes {
         let outbox = parts.outbox
         family(&book, database, outbox)
         school(&book, database)
+        row(&book, database, outbox)
         child(&book, database, outbox)
         temporary(&book, database, outbox)
     }
@@ -42,6 +43,20 @@ struct CardRoutes {
         }
         book.page("/access/schools/{school}/cards", .manageCards, about: .school(parameter: "school"), inputs: SchoolCardsPage.query) {
             try await SchoolCardsPage(for: $0, database)
+        }
+    }
+
+    private func row(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let form: CardRowForm = CardRowForm(database: database, outbox: outbox)
+        let school: RouteSubject = .school(parameter: "school")
+        let path: String = "/access/schools/{school}/card-row"
+        book.page(path, .manageCards, about: school, inputs: CardRow.query) { try await CardRowPage(for: $0, database) }
+        book.form(
+            path, .manageCards, about: school, inputs: CardForm.inputs.number.and(CardRowForm.person),
+            again: { try await CardRowPage(for: $0, database, errors: $1) }
+        ) { try await form.give($0) }
+        book.post(path + "/return", .manageCards, about: school, inputs: CardRowForm.card) {
+            try await form.takeBack($0)
         }
     }
 

@@ -22,4 +22,26 @@ enum OutOfReach: Sendable {
         }
         return nil
     }
+
+    /// Whether no other curator could give a member of staff a new password, as with a school's first curator.
+    static func isOfEveryCurator(_ personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
+        let held: [(UUID, UUID, String)] = try transaction.rows(
+            """
+            select person_id, school_id, role from role_held where not ended
+                and school_id = any(array(select school_id from role_held where person_id = \(personID) and not ended))
+                and (person_id = \(personID) or role = any(\(Role.administering.map(\.rawValue))))
+            """, as: UUID.self, UUID.self, String.self)
+        func roles(of person: UUID, at school: UUID) -> [Role] {
+            held.filter { $0.0 == person && $0.1 == school }.compactMap { Role(rawValue: $0.2) }
+        }
+        let schools: Set<UUID> = Set(held.map { $0.1 })
+        let others: Set<UUID> = Set(held.map { $0.0 }).subtracting([personID])
+        func helps(_ helper: UUID, at school: UUID) -> Bool {
+            let own: [Role] = roles(of: personID, at: school)
+            let helpers: Set<Role> = Set(roles(of: helper, at: school))
+            return helpers.contains(.curator) && !own.contains(.operatorOfSystem)
+                && Appointment(own: helpers, isOneself: false).reaches(own)
+        }
+        return !schools.isEmpty && !others.contains { helper in schools.allSatisfy { helps(helper, at: $0) } }
+    }
 }

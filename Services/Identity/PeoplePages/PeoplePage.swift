@@ -22,6 +22,8 @@ struct PeoplePage: Page {
         let mayEnterStaff: Bool
         /// Whether it has just begun: nobody learns there yet.
         let isNew: Bool
+        /// The school's identifier, where the reader sees the list of what it still needs.
+        var needs: UUID?
     }
 
     let title: String
@@ -33,15 +35,18 @@ struct PeoplePage: Page {
     let people: [Person]
     /// For whoever may switch the modules of a school (SC-03).
     let modules: String?
-    /// For curators.
+    /// For curators, once two accounts have been merged.
     let merged: String?
+    /// Whether the reader's menu is from before the school had classes.
+    let hasOldMenu: Bool
 
     init(
         _ visit: Visit, text: String, found: [FindPeople.Found], labels: ClassmateLabels, limit: Int,
-        schools: [School] = [], mayConnect: Bool = false, isCurator: Bool = false
+        schools: [School] = [], mayConnect: Bool = false, hasMergings: Bool = false
     ) {
         self.schools = schools
-        merged = isCurator ? "/identity/mergings" : nil
+        merged = hasMergings ? "/identity/mergings" : nil
+        hasOldMenu = schools.contains { !$0.isNew } && !visit.sections.contains("consents")
         title = visit.tr("People")
         modules = mayConnect ? "/identity/modules" : nil
         self.text = text

@@ -31,19 +31,25 @@ struct PeopleRoutes: Sendable {
                 let schools = try SchoolsOf.keeper(viewer.personID, [.curator, .secretary], in: transaction)
                 let search = FindPeople(text: text, schools: schools)
                 let mayConnect = try !Directory.places(of: viewer, .connectModules, in: transaction).isEmpty
-                let isCurator = try !SchoolsOf.keeper(viewer.personID, [.curator], in: transaction).isEmpty
+                let curated: [UUID] = try SchoolsOf.keeper(viewer.personID, [.curator], in: transaction)
+                let hasMergings: Bool? = try transaction.first(
+                    "select exists (select from merging where schools && \(curated)::uuid[])", as: Bool.self)
                 let administered = Set(try SchoolsOf.keeper(viewer.personID, Role.administering, in: transaction))
                 let kept = try transaction.rows(
                     """
                     select id, name, not exists (select from pupil where school_id = school.id) from school
                     where id = any(\(schools)) and not ended order by name, id
                     """, as: UUID.self, String.self, Bool.self
-                ).map { PeoplePage.School(id: $0, name: $1, mayEnterStaff: administered.contains($0), isNew: $2) }
+                ).map { id, name, isNew in
+                    PeoplePage.School(
+                        id: id, name: name, mayEnterStaff: administered.contains(id), isNew: isNew,
+                        needs: curated.contains(id) ? id : nil)
+                }
                 let found = try search.run(in: transaction)
                 let labels = try ClassmateLabels(of: found.filter { $0.kind == .pupil }.map(\.id), in: transaction)
                 return PeoplePage(
                     visit, text: text, found: found, labels: labels, limit: search.limit, schools: kept,
-                    mayConnect: mayConnect, isCurator: isCurator)
+                    mayConnect: mayConnect, hasMergings: hasMergings == true)
             }
         }
         book.page("/identity/people/{person}", .managePeople, about: Self.person) { visit in

@@ -30,8 +30,10 @@ struct OwnAddressPage: Page {
     let next: String
     /// What became of the wish for another letter.
     let notice: String?
-    /// Who works only at a municipality has no curator to give him a new password.
+    /// Whether a curator can give him a new password. A school's only curator and a municipality's staff have none.
     let hasCurator: Bool
+    /// Whether registering has led here.
+    let isNew: Bool
 }
 
 /// Addresses are confirmed: by the link of the letter without signing in, and the letter once more from the profile.
@@ -82,10 +84,11 @@ struct ConfirmationRoutes: Sendable {
             return (profile, try LetterToken.isOut(.confirm, for: id, at: email, now: now, in: transaction))
         }
         guard let (profile, isSent) = found else { throw Problem.notFound }
+        let isAlone: Bool = try await cabinet.database.read { try OutOfReach.isOfEveryCurator(id, in: $0) }
         return OwnAddressPage(
             title: visit.tr("Confirm your data"), login: profile.login ?? "", email: profile.newEmail ?? profile.email,
             waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent,
             next: SignInRoutes.local(visit.query(SignInRoutes.returnPath)) ?? "/", notice: notice,
-            hasCurator: visit.schools.isEmpty || !visit.schools.allSatisfy(\.isMunicipality))
+            hasCurator: !isAlone, isNew: visit.query(SignInRoutes.returnPath) != nil)
     }
 }

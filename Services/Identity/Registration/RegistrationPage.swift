@@ -42,6 +42,10 @@ struct RegistrationPage: Page {
     let needed: String
     /// `required` for parents. As a value it stays out of the OpenAPI document, which describes the form for everybody.
     let contactAttribute: String
+    /// The same for the e-mail address, which is also asked of whoever has no other way to a new password.
+    let emailAttribute: String
+    /// Why the address is asked of such a person.
+    let emailHint: String?
     /// Whether the browser is to refuse signs in the password.
     let forbidsSigns: Bool
     /// Whether the form came back, and so without its passwords.
@@ -64,7 +68,11 @@ struct RegistrationPage: Page {
     /// Whether the code opens only a part of what is the person's.
     var isKnownElsewhere = false
 
-    init(_ visit: Visit, _ invitation: Invitation, _ asked: AskedConsents, _ typed: RegisterByCode?, code: InvitationCode, wrong: [String: FieldMessage]) {
+    /// - Parameter isAlone: whether no curator could give him a new password, so that he needs an e-mail address.
+    init(
+        _ visit: Visit, _ invitation: Invitation, _ asked: AskedConsents, _ typed: RegisterByCode?,
+        code: InvitationCode, wrong: [String: FieldMessage], isAlone: Bool = false
+    ) {
         func field(_ name: String, _ value: String?) -> FilledField {
             FilledField(value: value ?? "", wrong: wrong[name].map(visit.sentence))
         }
@@ -76,10 +84,13 @@ struct RegistrationPage: Page {
             switch invitation.kind {
             case .guardian: visit.tr("Everything is required except the patronymic and the codes of other children.")
             case .family: visit.tr("Everything is required except the patronymic.")
+            case .staff where isAlone: visit.tr("Everything is required except the phone.")
             case .pupil, .staff: visit.tr("Everything is required except phone and e-mail.")
             }
         contact = invitation.kind == .family ? field("contact", typed?.contact) : nil
         contactAttribute = invitation.kind == .guardian ? "required" : ""
+        emailAttribute = invitation.kind == .guardian || isAlone ? "required" : ""
+        emailHint = isAlone ? visit.tr("Nobody at the school can reset your password: only a letter can.") : nil
         forbidsSigns = !invitation.allowsPasswordSigns
         isRefused = typed != nil
         let child = invitation.childName?.listed ?? ""
@@ -105,7 +116,9 @@ struct RegistrationPage: Page {
         login = field("login", typed?.login)
         password = field("password", visit.passwordHint(allowsSigns: invitation.allowsPasswordSigns))
         repeated = field("repeated", nil)
-        contactLegend = isGuardian ? visit.tr("How the school reaches you") : visit.tr("Phone and e-mail, if you like")
+        let ofOthers: String =
+            isAlone ? visit.tr("If you forget the password") : visit.tr("Phone and e-mail, if you like")
+        contactLegend = isGuardian ? visit.tr("How the school reaches you") : ofOthers
         phone = field("phone", typed?.phone)
         email = field("email", typed?.email)
         children = field("children", typed?.otherCodes)
@@ -124,7 +137,7 @@ struct RegistrationPage: Page {
     }
 }
 
-/// ID-13: it has worked, and here is the way in.
+/// ID-13: it has worked, and here is the way in. Programs are led here; a browser is signed in at once.
 struct RegisteredPage: Page {
     static let template = "registration/show"
     let title: String

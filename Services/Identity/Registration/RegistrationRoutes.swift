@@ -10,6 +10,8 @@ struct RegistrationRoutes: Sendable {
     private static let registeredLogin = Input.raw("login", cutTo: 40)
 
     let cabinet: Cabinet
+    /// Signs in whoever has just registered in a browser.
+    let signIn: @Sendable (Visit, _ personID: UUID) async throws -> Answer
 
     func add(to book: inout RouteBook) {
         book.open(.get, "/identity/registration") { try await show($0) }
@@ -48,7 +50,11 @@ struct RegistrationRoutes: Sendable {
                 return (invitation, try AskedConsents.by(invitation, in: transaction), reach)
             }
             guard reach != .lacksRole else { throw InvitationRefused.belowRole }
-            var page = RegistrationPage(visit, invitation, asked, typed, code: code, wrong: wrong)
+            let isAlone: Bool = try await cabinet.database.read { transaction in
+                guard invitation.kind == .staff, let person: UUID = invitation.personID else { return false }
+                return try OutOfReach.isOfEveryCurator(person, in: transaction)
+            }
+            var page = RegistrationPage(visit, invitation, asked, typed, code: code, wrong: wrong, isAlone: isAlone)
             page.isKnownElsewhere = reach == .lacksSchool
             return .page(page, wrong.isEmpty ? .ok : .unprocessableContent)
         } catch let refused as InvitationRefused {
@@ -80,7 +86,8 @@ struct RegistrationRoutes: Sendable {
             language: visit.language.rawValue, address: visit.address, now: visit.now)
         do {
             switch try await registration.run(cabinet.database, cabinet.letters, cabinet.bench, cabinet.common) {
-            case .registered(_, let login):
+            case .registered(let personID, let login):
+                guard visit.wantsJSON else { return try await signIn(visit, personID) }
                 return .seeOther(Routes.address("/identity/registration/done", query: ["login": login]))
             case .refused(let fields):
                 return try await self.form(visit, registration.code, registration, fields).with(.cacheControl, "no-store")

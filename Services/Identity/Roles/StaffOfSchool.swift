@@ -96,6 +96,7 @@ struct ChangeSchoolRules: Sendable {
     let now: Date
 
     func run(in transaction: borrowing Transaction) throws {
+        try transaction.execute("update school set has_chosen_second_step = true where id = \(school)")
         let endsNarrow = widens || !needsSecondFactor
         let changed = try transaction.execute(
             """

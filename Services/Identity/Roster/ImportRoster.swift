@@ -300,12 +300,15 @@ struct ImportSchools: Sendable {
             let proposed = UUID.v7()
             let changed = try transaction.first(
                 """
-                insert into school as s (id, code, name, time_zone, modules, password_signs, second_factor, roster_line)
+                insert into school as s (id, code, name, time_zone, modules, password_signs, second_factor, roster_line,
+                    has_chosen_second_step)
                 values (\(proposed), \(school.code), \(school.name), \(school.zone.identifier), \(school.modules),
-                        coalesce(\(school.allowsPasswordSigns), true), coalesce(\(school.needsSecondFactor), \(requiresSecondStep)), \(says))
+                        coalesce(\(school.allowsPasswordSigns), true), coalesce(\(school.needsSecondFactor), \(requiresSecondStep)), \(says),
+                        \(school.needsSecondFactor != nil))
                 on conflict (code) do update set name = excluded.name, time_zone = excluded.time_zone,
                     modules = \(ConnectModules.listed), roster_line = excluded.roster_line, ended = false,
                     password_signs = coalesce(\(school.allowsPasswordSigns), s.password_signs),
+                    has_chosen_second_step = s.has_chosen_second_step or excluded.has_chosen_second_step,
                     second_factor_narrow = s.second_factor and s.second_factor_narrow,
                     second_factor = coalesce(\(school.needsSecondFactor), s.second_factor), version = s.version + 1
                 where s.roster_line is distinct from excluded.roster_line or s.ended

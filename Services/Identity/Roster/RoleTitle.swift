@@ -16,6 +16,14 @@ enum RoleTitle {
         return nil
     }
 
+    /// The posts of a cell: schools write several into one.
+    static func posts(in cell: String) -> [String] {
+        cell.split { ",;/+".contains($0) }.map(\.trimmed).filter { !$0.isEmpty }
+    }
+
+    /// The form in which a post is compared and stored.
+    static func key(of post: String) -> String { post.foldedWords.joined(separator: " ") }
+
     /// `classTeacher`, `class_teacher` and `class teacher` are the same role.
     private static func bare(_ text: String) -> String { text.lowercased().filter(\.isLetter) }
 
@@ -28,7 +36,8 @@ enum RoleTitle {
         (.psychologist, ["педагог психолог", "психолог"]),
         (.librarian, ["библиотекарь", "педагог библиотекарь", "заведующий библиотекой", "зав библиотекой"]),
         (.nurse, ["медсестра", "медицинская сестра", "медицинский работник", "медработник", "фельдшер", "врач"]),
-        (.secretary, ["секретарь", "делопроизводитель"]), (.tutor, ["тьютор"]), (.cashier, ["кассир"]),
+        (.secretary, ["секретарь", "делопроизводитель"]), (.tutor, ["тьютор"]),
+        (.cashier, ["кассир", "буфетчик кассир", "буфетчица кассир", "кассир буфетчик"]),
         (
             .kitchen,
             [
@@ -38,5 +47,12 @@ enum RoleTitle {
         ),
         (.gateGuard, ["охранник", "вахтер", "вахта", "сторож"]), (.accountant, ["бухгалтер", "главный бухгалтер", "гл бухгалтер"]),
         (.curator, ["куратор системы"]), (.operatorOfSystem, ["оператор системы"]), (.subjectTeacher, ["учитель", "преподаватель"]),
+        (
+            .employee,
+            [
+                "сотрудник без прав", "уборщик", "уборщица", "дворник", "рабочий", "кухонный рабочий", "электрик",
+                "сантехник", "слесарь", "водитель", "гардеробщик", "гардеробщица",
+            ]
+        ),
     ]
 }

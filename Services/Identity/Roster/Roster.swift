@@ -35,6 +35,8 @@ struct Roster: Sendable {
     private(set) var hasDoubts = false
     /// Whether it is a ZIP of OneRoster, whose groups Journal takes.
     private(set) var isOneRoster = false
+    /// The roles that the school has chosen for unknown posts, by `RoleTitle.key(of:)`.
+    private(set) var posts: [String: Role] = [:]
     /// The latest day that it is anywhere, after which nobody was born.
     private let today = SchoolZone.moscow.day(of: Date()) + 1
 
@@ -79,8 +81,12 @@ struct Roster: Sendable {
     /// - Parameters:
     ///   - kinds: what it may be.
     ///   - names: what its school calls the columns.
+    ///   - posts: the roles that its school has chosen for unknown posts.
     /// - Throws: `FileRefused`.
-    init(_ file: TableFile, as kinds: [RosterKind], names: ColumnNames = ColumnNames()) throws(FileRefused) {
+    init(
+        _ file: TableFile, as kinds: [RosterKind], names: ColumnNames = ColumnNames(), posts: [String: Role] = [:]
+    ) throws(FileRefused) {
+        self.posts = posts
         try read(file, as: kinds, names)
     }
 
@@ -129,7 +135,7 @@ struct Roster: Sendable {
             (pupils, guardians, bad) = (pupils + rows.pupils, guardians + rows.guardians, bad + rows.bad)
             accounted.account.add(rows.account)
         case .staff:
-            staff += lines(table, StaffLine.read) {
+            staff += lines(table, { [posts] in try StaffLine.read($0, mapped: posts) }) {
                 "\($0.person.number)\($0.person.number.isEmpty ? $0.person.name.full : "") \($0.role.rawValue) \($0.className?.description ?? "") \($0.subject)"
             }
         case .contacts: contacts += lines(table, { [try SchoolContactLine($0)] }) { $0.school + $0.contact.question + $0.contact.name }

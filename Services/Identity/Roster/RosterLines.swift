@@ -250,18 +250,23 @@ struct StaffLine: Equatable, Sendable {
         "There is no such post here. There are: director, deputy head, teacher, class teacher, social pedagogue, psychologist, nurse, librarian, secretary, tutor, cashier, cook, guard, accountant."
     )
 
+    /// - Parameter mapped: the school's own roles for unknown posts, by `RoleTitle.key(of:)`.
     /// - Returns: a line for each role: schools write several posts into one cell, and the class that somebody leads beside them.
-    static func read(_ row: Table.Row) throws -> [StaffLine] {
+    static func read(_ row: Table.Row, mapped: [String: Role]) throws -> [StaffLine] {
         let person = try RosterPerson(row, number: "staff_number")
         let contact = try RosterContact(row)
         let written = try row.required("role")
         let own = row["class"].isEmpty ? nil : try row.className("class")
         var posts: [(role: Role, className: ClassName?)] = []
-        let parts = written.split { ",;/+".contains($0) }.map(\.trimmed).filter { !$0.isEmpty }
+        let parts = RoleTitle.posts(in: written)
         for part in parts {
-            guard let (role, named) = RoleTitle.read(part) else { throw LineRefused(Self.noPost, at: "role") }
+            let known: (role: Role, className: ClassName?)? = RoleTitle.read(part)
+            guard let role: Role = known?.role ?? mapped[RoleTitle.key(of: part)] else {
+                throw LineRefused(Self.noPost, at: "role")
+            }
             // A class beside several posts is of the one that has a class.
-            posts.append((role, named ?? (parts.count == 1 || Role.ofClass.contains(role) ? own : nil)))
+            let takesClass: Bool = (parts.count == 1 && role != .employee) || Role.ofClass.contains(role)
+            posts.append((role, known?.className ?? (takesClass ? own : nil)))
         }
         if !row["leads_class"].isEmpty, !posts.contains(where: { $0.role == .classTeacher }) {
             posts.append((.classTeacher, try row.className("leads_class")))

@@ -206,6 +206,10 @@ struct SignedInPerson: Sendable, Equatable {
     /// Those that he holds at an organisation. It is known by having no classes, although it is past its founding: it has named its
     /// modules, or was put into a municipality.
     var rolesAtOrganisations: [Role] = []
+    /// Whether a school at which he works has classes, a guard and a librarian.
+    var hasClasses: Bool = true
+    var hasGuard: Bool = true
+    var hasLibrarian: Bool = true
 
     static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
         let children = try transaction.records(
@@ -236,9 +240,14 @@ struct SignedInPerson: Sendable, Equatable {
                 bool_or((s.modules <> '{}' or s.municipality_id is not null) and not exists (select from class c where c.school_id = s.id))
             from role_held r join school s on s.id = r.school_id where r.person_id = \(id) and not r.ended group by r.role order by r.role
             """, as: String.self, Bool.self, Bool.self)
+        let workplaces: SQL = "any(array(select school_id from role_held where person_id = \(id) and not ended))"
+        let colleagues: SQL = "select from role_held where school_id = \(workplaces) and not ended"
         return try transaction.record(
             """
-            select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil
+            select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil,
+                exists (select from class where school_id = \(workplaces)) as has_classes,
+                exists (\(colleagues) and role = 'guard') as has_guard,
+                exists (\(colleagues) and role = 'librarian') as has_librarian
             from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
             """
         ) { row in
@@ -247,7 +256,8 @@ struct SignedInPerson: Sendable, Equatable {
                 children: named, roles: held.compactMap { Role(rawValue: $0.role) },
                 closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open),
                 rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
-                rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) })
+                rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) },
+                hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"])
         }
     }
 }

@@ -83,7 +83,20 @@ enum StaffSections {
         let kept = opened(ofRegisters, by: person.rolesAtRegisters)
         // Where a municipality keeps the certificates, this page still leads an accountant to what they owe his organisation.
         let owed = kept.isEmpty && person.roles.contains(.accountant) ? ["certificate-money"] : []
-        return of(person.roles) + kept + owed + opened(ofOrganisations, by: person.rolesAtOrganisations)
+        let usable: [String] = of(person.roles).filter { isUsable($0, by: person) }
+        return usable + kept + owed + opened(ofOrganisations, by: person.rolesAtOrganisations)
+    }
+
+    /// Whether his schools have what a section needs. Its pages open by their addresses in any case.
+    private static func isUsable(_ section: String, by person: SignedInPerson) -> Bool {
+        switch section {
+        case "visitors": person.hasGuard
+        case "my-books": person.hasLibrarian
+        case "year-change", "orders", "transfers", "arrivals", "consents", "substitutions", "periods", "roll-call",
+            "early-leave", "class-meals", "class-services":
+            person.hasClasses
+        default: true
+        }
     }
 
     private static func opened(_ entries: [(section: String, permission: Permission)], by roles: [Role]) -> [String] {
@@ -97,7 +110,8 @@ enum StaffSections {
 
     /// Where somebody begins: at his work, and without any at the family's home.
     static func start(of person: SignedInPerson, at schools: [SchoolRecord]) -> String {
-        if person.isPupil || (!person.children.isEmpty && person.roles.isEmpty) { return "/" }
+        let hasWork: Bool = person.roles.contains { $0 != .employee }
+        if person.isPupil || (!person.children.isEmpty && !hasWork) { return "/" }
         return FirstPage.ofStaff(of(person), preferring: starts(of: person), at: schools)
     }
 }

@@ -158,6 +158,16 @@ struct SignInRoutes: Sendable {
         }
     }
 
+    /// Signs in somebody who has just chosen his password (ID-13).
+    func enterRegistered(_ visit: Visit, _ personID: UUID) async throws -> Answer {
+        let outcome: SignIn.Outcome = try await cabinet.database.transaction { transaction in
+            try SignIn.open(
+                personID, device: nil, address: visit.address, agent: visit.head[.userAgent] ?? "", now: visit.now,
+                in: transaction)
+        }
+        return try await proceed(visit, outcome, to: nil)
+    }
+
     /// The three cookies and the way on.
     func enter(_ visit: Visit, _ session: OpenedSession, device: RandomToken, to: String?) async throws -> Answer {
         let (person, place) = try await way(session.personID, to: to, now: visit.now)

@@ -8,7 +8,13 @@ struct ListRoutes: Sendable {
     let pages: Pages
 
     func add(to book: inout RouteBook) {
-        PeopleImporter(database: cabinet.database, outbox: cabinet.outbox).addRoutes(to: &book, pages)
+        let importer: PeopleImporter = PeopleImporter(database: cabinet.database, outbox: cabinet.outbox)
+        // Before the importer's own routes, which mark it as heavy with them.
+        book.post(
+            "/identity/schools/{school}/lists/{upload}/posts", .administer, about: .school(parameter: "school"),
+            inputs: UnknownPosts.role
+        ) { try await importer.choosePosts($0) }
+        importer.addRoutes(to: &book, pages)
         for kind in ExampleList.kinds {
             book.file(
                 "/identity/schools/{school}/list-examples/\(kind.rawValue)", .managePeople,

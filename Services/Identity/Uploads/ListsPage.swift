@@ -183,6 +183,10 @@ struct ListPage: Page {
     let doubtfulParents: String?
     let isTrustTicked: Bool
     let mayTake: Bool
+    /// The question about posts that no role is known for; only for a reader who gives roles.
+    let posts: UnknownPosts.Question?
+    /// Whether the reader's menu may be from before the school had classes.
+    let hasOldMenu: Bool
 
     init(
         _ visit: Visit, school: (id: UUID, name: String), _ upload: ListUpload, _ roster: Roster, tried: TriedList?, loading: LoadingNow?,
@@ -248,6 +252,11 @@ struct ListPage: Page {
                 doubtful, "%d row names the child by its number alone: I have checked that it is this parent's child",
                 "%d rows name the children by their numbers alone: I have checked that they are these parents' children")
         isTrustTicked = form.reader?[UploadInputs.loading.trustsNumbers] ?? false
+        let postsAddress: String = Routes.address(
+            "/identity/schools/{school}/lists/{upload}/posts", school.id, upload.id)
+        let asksPosts: Bool = tried != nil && visit.sections.contains("staff")
+        posts = asksPosts ? UnknownPosts(in: roster, at: school.id).question(sentTo: postsAddress, visit) : nil
+        hasOldMenu = isDone && !roster.pupils.isEmpty && !visit.sections.contains("consents")
         mayTake = !isDone && (sums.contains { $0.added + $0.changed > 0 } || others + doubtful > 0 || leaving != nil)
     }
 

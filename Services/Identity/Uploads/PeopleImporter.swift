@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Lists
@@ -103,6 +104,27 @@ struct PeopleImporter: TableImporter {
         return RefusedRows.sheet(of: roster.tables, why, fileName: upload.fileName, visit)
     }
 
+    /// Stores what the unknown posts of an upload mean, and leads back to its preview.
+    func choosePosts(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try visit.uuid("upload")
+        let owner: ImportOwner = try await owner(visit)
+        guard let upload: ListUpload = try await database.read({ try find(id, of: owner, in: $0) }) else {
+            throw Problem.notFound
+        }
+        let reader: FormReader = try await visit.formReader()
+        // A file whose columns are not chosen yet has no posts, and its preview leads to that question.
+        if upload.outcome == nil, let roster: Roster = try await readableRoster(upload, visit) {
+            let posts: UnknownPosts = UnknownPosts(in: roster, at: school)
+            try await database.transaction { try posts.store(reader, in: $0) }
+        }
+        return .seeOther(endpoint.address(of: id, at: school))
+    }
+
+    private func readableRoster(_ upload: ListUpload, _ visit: Visit) async throws -> Roster? {
+        do { return try await roster(upload, visit) } catch is FileRefused { return nil }
+    }
+
     private func loadNewcomers(_ upload: ListUpload, _ visit: Visit) async throws -> Answer {
         let trustsNumbers = try await visit.formReader()[UploadInputs.loading.trustsNumbers] ?? false
         let list = try newcomers(await roster(upload, visit), trustsNumbers: trustsNumbers, visit)
@@ -143,7 +165,9 @@ struct PeopleImporter: TableImporter {
             return try Roster(zip, known: known, today: visit.today)
         }
         let file = try await TableFile.read(upload.content, name: upload.fileName)
-        return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit))
+        let school: UUID = try visit.uuid("school")
+        let posts: [String: Role] = try await database.read { try UnknownPosts.chosen(at: school, in: $0) }
+        return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit), posts: posts)
     }
 
     private static func question(_ school: UUID, _ names: ColumnNames, about file: TableFile) -> ColumnQuestion {

@@ -40,6 +40,9 @@ struct WarningsPage: Page {
         let proposal = Line(
             text: visit.tr("One stolen password can open the whole school."), action: visit.tr("Require the second step"),
             address: Routes.address("/identity/schools/{school}/rules", school))
-        lines = rules.secondStep == .whole ? changed : changed + [proposal]
+        // Until the school has chosen, the list of its needs asks about the second step.
+        let hasChosen: [Bool] = try await database.rows(
+            "select second_factor or has_chosen_second_step from school where id = \(school)", as: Bool.self)
+        lines = rules.secondStep == .whole || hasChosen == [false] ? changed : changed + [proposal]
     }
 }

@@ -35,6 +35,8 @@ function renew(notWithin = 2000) {
   }).catch(() => false);
 }
 if (renewalAddress) setInterval(() => { if (!document.hidden) renew(120000); }, 4 * 60 * 1000);
+// [data-renew]: the school has got what further sections need, and the next page's menu is to have them.
+if (document.querySelector("[data-renew]")) renew();
 
 // Nobody is signed in here any more: what the till kept of people for selling without a network goes. Sales that wait name an id and stay.
 const isAway = "away" in document.body.dataset;

@@ -22,7 +22,9 @@ for (const list of document.querySelectorAll("[data-needs='']")) {
     const words = count.dataset.count.replace(/%@/g, () => figures.shift());
     if (count.textContent !== words) count.textContent = words;
     list.querySelector("[data-partly]").hidden = places.every((place) => place.firstElementChild);
-    list.hidden = done.length === lines.length;
+    // Journal has no lines for an organisation of clubs, which needs none of the others either.
+    const isOrganisation = Boolean(list.querySelector("[data-lessons] > ul:not([data-filled])"));
+    list.hidden = isOrganisation || done.length === lines.length;
   };
   for (const place of places) new MutationObserver(show).observe(place, { attributes: true, childList: true });
   show();

@@ -36,6 +36,8 @@ struct SchoolCardsPage: Page {
     let more: String?
     let temporary: String
     let lists: String
+    /// Where the cards of the chosen class are given one after another.
+    let inRow: String
 }
 
 extension SchoolCardsPage {
@@ -98,6 +100,8 @@ extension SchoolCardsPage {
         more = found.count > Self.maximumRows ? visit.tr("These are the first %@ of %@.", Self.maximumRows, found.count) : nil
         temporary = Routes.address("/access/schools/{school}/temporary-cards", school)
         lists = Routes.address("/access/schools/{school}/card-lists", school)
+        let rowClass: UUID? = read.classes.first { $0.id == chosen }?.id
+        inRow = Routes.address("/access/schools/{school}/card-row", school, query: ["class": rowClass])
     }
 }
 

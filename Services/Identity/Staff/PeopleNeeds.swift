@@ -1,0 +1,110 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Identity's lines of what a school still needs: people, invitations and a safe way in.
+struct PeopleNeeds: Sendable {
+    private let school: UUID
+    private let hasPupils: Bool
+    private let hasTeachers: Bool
+    /// Whether the school was there last school year, and has not moved its pupils up since.
+    private let isInLastYear: Bool
+    /// Staff with neither a login nor a code that is still good. Those without rights need none.
+    private let uninvitedStaff: Int
+    /// Classes of which nobody has registered or has such a code.
+    private let uninvitedClasses: Int
+    private let hasChosenSecondStep: Bool
+    private let hasConfirmedAddress: Bool
+
+    static func add(to book: inout RouteBook, _ database: Database) {
+        book.page("/identity/schools/{school}/needs", .seeSchoolNeeds, about: .school(parameter: "school")) { visit in
+            try await SchoolNeeds(for: visit, database) { school, transaction in
+                guard let needs: PeopleNeeds = try read(school.id, visit, in: transaction) else { return [] }
+                let isAlone: Bool = try OutOfReach.isOfEveryCurator(visit.viewer.personID, in: transaction)
+                return [
+                    (.people, needs.people(visit)), (.invitations, needs.invitations(visit)),
+                    (.secondStep, needs.signingIn(visit, isAlone: isAlone)),
+                ]
+            }
+        }
+    }
+
+    private static func read(_ id: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> PeopleNeeds? {
+        let year: Int = visit.today.year
+        let isGood: SQL = "i.used_at is null and i.revoked_at is null and i.expires_at > \(visit.now)"
+        return try transaction.record(
+            """
+            select exists (select from pupil where school_id = s.id and not ended) as has_pupils,
+                exists (select from role_held where school_id = s.id and not ended
+                    and role in ('subjectTeacher', 'classTeacher')) as has_teachers,
+                exists (select from year_change where school_id = s.id and year = \(year - 1)
+                    and state = 'applied') as has_changed_year,
+                (select count(distinct r.person_id) from role_held r
+                where r.school_id = s.id and not r.ended and r.role <> 'employee'
+                    and not exists (select from login l where l.person_id = r.person_id offset 0)
+                    and not exists (select from invitation i where i.person_id = r.person_id and \(isGood) offset 0)
+                ) as uninvited_staff,
+                (select count(*) from class c, lateral (
+                    select array(select person_id from pupil where class_id = c.id and not ended) as ids offset 0) own
+                where c.school_id = s.id and not c.ended and own.ids <> '{}'
+                    and not exists (select from invitation i where i.child_id = any(own.ids) and \(isGood) offset 0)
+                    and not exists (select from login l where l.person_id = any(own.ids || array(
+                        select guardian_id from guardianship where child_id = any(own.ids) and not ended)) offset 0)
+                ) as uninvited_classes,
+                s.second_factor or s.has_chosen_second_step as has_chosen_second_step,
+                exists (select from contact where person_id = \(visit.viewer.personID) and email_confirmed
+                    and email is not null) as has_confirmed_address
+            from school s where s.id = \(id) and not s.is_municipality
+            """
+        ) { row in
+            let founded: Day = visit.zone.day(of: id.moment ?? visit.now)
+            let isDue: Bool = (8...9).contains(visit.today.month) && (founded.year, founded.month) < (year, 6)
+            let hasChangedYear: Bool = try row["has_changed_year"]
+            return try PeopleNeeds(
+                school: id, hasPupils: row["has_pupils"], hasTeachers: row["has_teachers"],
+                isInLastYear: isDue && !hasChangedYear, uninvitedStaff: row["uninvited_staff"],
+                uninvitedClasses: row["uninvited_classes"], hasChosenSecondStep: row["has_chosen_second_step"],
+                hasConfirmedAddress: row["has_confirmed_address"])
+        }
+    }
+
+    private func people(_ visit: Visit) -> SchoolNeeds.Gap? {
+        let lists: String = Routes.address("/identity/schools/{school}/lists", school)
+        if !hasPupils { return .init(visit.tr("Load the list of pupils."), at: lists, needing: .managePeople) }
+        if !hasTeachers { return .init(visit.tr("Load the list of staff."), at: lists, needing: .managePeople) }
+        guard isInLastYear else { return nil }
+        return .init(
+            visit.tr("The pupils are still in last year's classes."),
+            at: Routes.address("/identity/schools/{school}/year-change", school), needing: .changeYear)
+    }
+
+    private func invitations(_ visit: Visit) -> SchoolNeeds.Gap? {
+        if uninvitedStaff > 0 {
+            return .init(
+                visit.tr("Staff without an invitation: %@.", uninvitedStaff),
+                at: Routes.address("/identity/schools/{school}/invitations", school), needing: .issueInvitations)
+        }
+        if uninvitedClasses > 0 {
+            return .init(
+                visit.tr("Classes whose families are not invited: %@.", uninvitedClasses), at: "/identity/invitations",
+                needing: .issueInvitations)
+        }
+        return hasPupils && hasTeachers ? nil : .init(visit.tr("After the lists of people."))
+    }
+
+    /// - Parameter isAlone: whether no curator could give the reader a new password.
+    private func signingIn(_ visit: Visit, isAlone: Bool) -> SchoolNeeds.Gap? {
+        if isAlone, !hasConfirmedAddress {
+            return .init(
+                visit.tr("Confirm your e-mail address: nobody at the school can reset your password."),
+                at: "/identity/profile/confirmation")
+        }
+        guard !hasChosenSecondStep else { return nil }
+        return .init(
+            visit.tr("Decide whether signing in takes a code from the phone as a second step."),
+            at: Routes.address("/identity/schools/{school}/rules", school), needing: .administer)
+    }
+}
