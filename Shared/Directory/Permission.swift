@@ -164,7 +164,7 @@ extension Permission {
     public static let topUpByCard = Permission("topUpByCard", topic: .money, guardians: .granted, staff: true)
     /// A member of staff reads his own account for meals.
     public static let seeOwnAccount = Permission(
-        "seeOwnAccount", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
+        "seeOwnAccount", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff + [.employee])
     public static let seeTimetable = Permission(
         "seeTimetable", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff, guardians: .granted, pupil: true,
         sharing: .ofClass)

@@ -20,7 +20,7 @@ public enum Role: String, DescribedEnum {
     case gateGuard = "guard"
     case accountant
     case operatorOfSystem = "operator"
-    /// Works at the school and has a card, such as a cleaner; no permission names this role.
+    /// Works at the school, such as a cleaner: has a card and an account for meals, and no rights.
     case employee
     /// Sets a municipality's terms of certificates, reads its reports and appoints its staff (уполномоченный орган, CE-1).
     case authorisedBody
