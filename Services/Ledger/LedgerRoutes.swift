@@ -61,6 +61,7 @@ struct LedgerRoutes {
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
+        PayingInRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)
         RecountForm(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         FundingRoutes(database: database).add(to: &book)
@@ -136,14 +137,19 @@ struct LedgerRoutes {
 
     /// Topping up by bank card (AC-02).
     private func addCards(to book: inout RouteBook) {
-        let (database, takesCards) = (database, settle != nil)
+        let database = database
+        let shops: CardShops? = settle?.shops
         let cards = CardForm(database: database, settle: settle, logger: logger)
-        book.page("/ledger/children/{child}/top-up", .topUpByCard, about: .child(parameter: "child")) {
-            try await CardPage(for: $0, database, takesCards: takesCards)
+        book.page(
+            "/ledger/children/{child}/top-up", .topUpByCard, about: .child(parameter: "child"),
+            inputs: CardInputs.amount.and(CardInputs.share)
+        ) {
+            try await CardPage(for: $0, database, shops)
         }
         book.form(
             "/ledger/children/{child}/top-up", .topUpByCard, about: .child(parameter: "child"),
-            again: { try await CardPage(for: $0, database, takesCards: takesCards, wrong: $1) }
+            inputs: CardInputs.amount.and(CardInputs.share).and(CardInputs.way),
+            again: { try await CardPage(for: $0, database, shops, wrong: $1) }
         ) { try await cards.pay($0) }
         book.get("/ledger/children/{child}/payments/{payment}", .topUpByCard, about: .child(parameter: "child")) {
             try await cards.show($0)

@@ -20,7 +20,15 @@ import Web
 
     static let settings = ConfiguredAcquirer.settings
 
-    static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredAcquirer.check(parts), WatchStandbys.check(parts.database)] }
+    static func checks(_ parts: Parts) -> [ReadinessCheck] {
+        [ConfiguredAcquirer.check(parts), watchShops(parts).check, WatchStandbys.check(parts.database)]
+    }
+
+    /// A faulty configuration is named by ``ConfiguredAcquirer/check(_:)`` and in the log.
+    static func watchShops(_ parts: Parts) -> WatchShops {
+        WatchShops(
+            database: parts.database, shops: try? ConfiguredAcquirer.shops(parts.configuration), logger: parts.logger)
+    }
 
     static func concerns(_ parts: Parts) -> [ReadinessCheck] { [WatchStandbys.check(parts.database)] }
 
@@ -79,7 +87,7 @@ import Web
             PublishBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishMealMonths(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ListBookedCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TendRegisters(database: parts.database, logger: parts.logger),
+            TendRegisters(database: parts.database, logger: parts.logger), watchShops(parts),
             VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),
             WatchStandbys(database: parts.database, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
         ]
@@ -89,7 +97,7 @@ import Web
 
     static let commands: [any AsyncParsableCommand.Type] = [
         VerifyCommand.self, ImportSubsidiesCommand.self, ImportCalendarCommand.self, GrantAllowancesCommand.self,
-        ReleaseAllowancesCommand.self,
+        ReleaseAllowancesCommand.self, ResealSecretsCommand.self,
         PartnersCommand.self, SetCardTermsCommand.self, SetBankDetailsCommand.self, ImportRegisterCommand.self,
     ]
 }

@@ -33,7 +33,7 @@ import Testing
             "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
             "Allowances", "Charging", "CashSales", "Failover", "Refunds", "Statement", "Recounts",
             "Subsidies", "BankTransfers", "PaymentOrders", "PaidServices", "Partners",
-            "CardPayments", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "YearChange",
+            "CardPayments", "PayingIn", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "YearChange",
             "Certificates", "MealMonth", "Staff", "Supplier", "Payouts", "Settlement", "ClassBalances", "SchoolToday",
             "Waiting", "Export", "Commands",
         ],

@@ -109,6 +109,8 @@ CASES = [
     Case("a card payment fails once", {'zvonok_round_failing_items{item="payment 1"}': "1x11 stale"}, {15: [], 20: []}),
     Case("a standby stays behind", {"ledger_standby_not_synchronous": "1x20", 'zvonok_check_ok{check="standby"}': "0x20"},
          {10: [], 20: ["StandbyNotSynchronous"]}),
+    Case("a shop's secret is changed and entered again", {"ledger_shops_unusable": "0x5 1x15 0x5"},
+         {10: [], 20: ["ShopTakesNoPayments"], 25: []}),
     Case("the books are wrong", {"ledger_books_differ": "0 0 1"}, {1: [], 2: ["BooksDiffer"]}),
     Case("a night is missed", {"ledger_books_checked_timestamp_seconds": "0x120", "canteen_sales_compared_timestamp_seconds": "0x120"},
          {25 * 60: [], 28 * 60: ["BooksNotVerified", "SalesNotCompared"]}, step=15),

@@ -212,7 +212,7 @@ import Web
             #expect(refusals.body.contains("Торт &lt;большой&gt;") && !refusals.body.contains("−128,00"))
             // What is left out is said, and turning the pages leaves the same out.
             #expect(refusals.body.contains("Показано только: Отказы.") && refusals.body.contains("Остаток указан по всему счёту."))
-            for text in ["Показано только: Пополнения, банковской картой.", "Таких операций за это время не было.", "month=2026-10&amp;kind=top-ups&amp;method=bankCard", "<details class=\"noprint\" open>"] {
+            for text in ["Показано только: Пополнения, картой или через СБП.", "Таких операций за это время не было.", "month=2026-10&amp;kind=top-ups&amp;method=bankCard", "<details class=\"noprint\" open>"] {
                 #expect(byCard.body.contains(text), "\(text)")
             }
             let everything = try await mother.get(path)

@@ -26,7 +26,7 @@ import Testing
 
     private func story(_ tell: @escaping @Sendable (Cabinet, Emulator) async throws -> Void) async throws {
         let emulator = try await Emulator()
-        let settings = ["acquirer.shop": Emulator.shop, "acquirer.secret": Emulator.secret, "acquirer.address": emulator.address + "/v3"]
+        let settings = emulator.settings
         try await Cabinet.story(school, settings: settings) { cabinet in
             let told = SchoolChanged(
                 schoolID: cabinet.school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [],

@@ -30,6 +30,7 @@ enum ListedRounds {
         "poisoned at their own servers, by OutsideRoundTests": ["BrokerUsers", "CollectReturned"],
         "goes over kinds of states, and is poisoned by UpgradingTests": ["CatchUpRound"],
         "only measure": ["BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureReadiness", "MeasureSales", "WatchStandbys"],
+        "only keeps what the acquirer says of each shop, with no rule of a school": ["WatchShops"],
         "one piece of work for the whole service": [
             "CompareSales", "DatabaseWatch", "NoteUptime", "RepublishStates", "RollUpOrganisations", "VerifyNightly",
         ],

@@ -158,6 +158,14 @@ groups:
           summary: "The database of {{ $value }} of the services has lost its last standby."
           manual: failover.md#the-standby-is-gone
 
+      - alert: ShopTakesNoPayments
+        expr: max(ledger_shops_unusable) > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} of the acquirer's shops take no payments: a secret is not accepted, or the shop is off or a test shop."
+          manual: payments.md#a-shop-takes-no-payments
+
       - alert: BooksDiffer
         expr: max(ledger_books_differ) == 1
         labels: { severity: critical }

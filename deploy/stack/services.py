@@ -61,6 +61,7 @@ def values(layout: Layout, service: str, secrets: dict[str, str]) -> dict[str, o
         "mail.requireTLS": False,
         **portal.values(layout, secrets),
         # The emulator of an acquirer: whoever pays here pays nothing.
+        "acquirer.isTrial": True,
         "acquirer.shop": SHOP,
         "acquirer.secret": secrets["acquirer"],
         "acquirer.address": f"http://127.0.0.1:{ports.acquirer}/v3",
@@ -84,7 +85,7 @@ def write_configuration(layout: Layout, secrets: dict[str, str]):
             key = setting["key"]
             if key in given:
                 value = given[key]
-            elif setting["isRequired"] and setting["isSecret"]:
+            elif key == "secrets.key" or setting["isRequired"] and setting["isSecret"]:
                 value = secrets_file.load(layout.secrets, [f"{service}.{key}"])[f"{service}.{key}"]
             else:
                 continue

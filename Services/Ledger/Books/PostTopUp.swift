@@ -6,6 +6,9 @@ import Postgres
 
 /// Money that came in: one transfer from where it came to a child's account, whatever the way.
 struct TopUp: Equatable {
+    /// The ``what`` of money that came through the acquirer by СБП, and not from a card.
+    static let sbp: String = "СБП"
+
     /// Follows from what brought the money, so that whoever posts it twice posts it once.
     let id: UUID
     let amount: Money

@@ -21,20 +21,31 @@ struct CardForm: Sendable {
         guard let amount = CardPage.amount(form[CardInputs.amount] ?? "") else {
             throw FieldErrors(["amount": CardPage.sumWords(visit)])
         }
+        let shares = try await database.read { tx -> TopUpShares? in
+            guard let account = try tx.account(of: child, at: visit.now),
+                try tx.schoolShop(of: account.schoolID, among: settle.shops)?.takesPayments == true
+            else { return nil }
+            return try TopUpShares(with: account, for: visit, in: tx)
+        }
+        guard let shares else { throw Problem.notFound }
+        var errors = FieldErrors()
+        let others = shares.parts(in: form, noting: &errors)
+        let way = try form.read(CardInputs.way, besides: errors)
         let email = form[CardInputs.email]
         let start = StartCardPayment(
             id: try await FormKey.cardPayment.of(form.form, child: child, visit, database), child: child,
             amount: amount,
             fee: Money(kopecks: Int64(form[CardInputs.fee] ?? 0)),
             email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID,
-            installationShop: settle.shops.installation?.number)
+            installationShop: settle.shops.installation?.number, isBySBP: way == .sbp, others: others)
         do {
             let payment = try await database.transaction { try start.run(in: $0, at: visit.now) }
             if payment.state == .asked { try await settle.run(payment.id, at: visit.now) }
             return .seeOther(payment.path(goesToAcquirer: true))
         } catch let refusal as CardPaymentRefused {
             switch refusal {
-            case .noAccount, .notTaken, .otherShop: throw Problem.notFound
+            case .noAccount, .notTaken: throw Problem.notFound
+            case .otherShop: throw FieldErrors(["amount": TopUpShares.apartWords(visit)])
             case .notAnAmount: throw FieldErrors(["amount": CardPage.sumWords(visit)])
             case .accountClosed: throw FieldErrors(["amount": visit.tr("The account is closed: the pupil has left the school.")])
             case .feeChanged: throw FieldErrors(["amount": visit.tr("The fee has changed. Look at the sum once more.")])
@@ -64,7 +75,7 @@ struct CardForm: Sendable {
         let page = try await CardPaymentPage(payment, goesToAcquirer: isJustMade, for: visit, database)
         let answer = Answer.page(page)
         // A form may lead to our own pages only; the browser goes on to the acquirer's by itself from here.
-        if isJustMade, payment.state == .open, let address = payment.payAt { return answer.with(.refresh, "0; url=\(address)") }
+        if isJustMade, let address = page.payAt { return answer.with(.refresh, "0; url=\(address)") }
         if payment.state.isEnd { return answer }
         // Whoever has not been at the bank yet goes there as soon as there is an address.
         return answer.with(.refresh, "3; url=\(payment.path(goesToAcquirer: isJustMade && payment.state == .asked))")

@@ -5,6 +5,10 @@ import Web
 enum CardInputs {
     /// As it was typed, since the page shows an unreadable sum of its address again.
     static let amount = Input.raw("amount")
+    /// The same for another child of the payer, whose id is the row.
+    static let share: Input<String> = Input.raw("for-{row}", isTrimmed: true)
+    /// The button that was pressed; a card without it.
+    static let way: Input<PaymentWay> = Input.choice("way", of: PaymentWay.allCases).or(.card)
     /// The fee that the page has shown, in kopecks. `StartCardPayment` compares it with the true one.
     static let fee = Input.whole("fee", in: Int.min...Int.max)
     static let email = Input.raw(

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -25,6 +26,19 @@ struct CardPage: Page {
         let button: String
         /// Where the receipt goes; nil where none is made.
         let email: Field?
+        /// Nil where the shop has no СБП.
+        let sbpButton: String?
+        /// Every child's sum, when the payment is for several.
+        let shares: [Share]
+    }
+
+    /// One child's sum in a payment for several.
+    struct Share: Encodable, Sendable, Equatable {
+        let child: String
+        let amountText: String
+        /// The field that carries it, and its value; nil for the page's own child.
+        let name: String?
+        let value: String
     }
 
     /// A payment that was begun and not finished.
@@ -45,6 +59,12 @@ struct CardPage: Page {
     let feeWords: String
     let presets: [Preset]
     let amount: Field
+    /// The sums for the reader's other children whom the same payment can be for.
+    let others: [Field]
+    /// Whether one of those is filled in.
+    let isForSeveral: Bool
+    /// Says that no real money moves.
+    let trial: String?
     let offer: Offer?
     let waiting: [Waiting]
     let hasWaiting: Bool
@@ -58,16 +78,20 @@ extension CardPage {
         let terms: CardTerms
         let details: BankDetails?
         let waiting: [WaitingCardPayment]
+        let shop: SchoolShop?
+        let shares: TopUpShares
     }
 
     /// - Parameter wrong: what is wrong with the form that was sent.
-    init(for visit: Visit, _ database: Database, takesCards: Bool, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, _ shops: CardShops?, wrong: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         let read = try await database.read { tx -> Reading? in
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
             return try Reading(
                 account: account, purchases: tx.recentPurchases(of: account.id), terms: tx.cardTerms(of: account.schoolID),
-                details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child))
+                details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child),
+                shop: tx.schoolShop(of: account.schoolID, among: shops),
+                shares: TopUpShares(with: account, for: visit, in: tx))
         }
         guard let read else { throw Problem.notFound }
         let (account, terms) = (read.account, read.terms)
@@ -76,16 +100,19 @@ extension CardPage {
         let typed = form.reader?[CardInputs.amount] ?? visit.query(CardInputs.amount) ?? ""
         let sum = Self.amount(typed)
         let path = Routes.address("/ledger/children/{child}/top-up", child)
-        let isTaken = takesCards && terms.isOpen && account.isOpen
-        var offer: Offer?
-        if let sum, isTaken, wrong?["amount"] == nil {
-            let fee = CardRules.fee(of: sum, at: terms.fee)
-            offer = Offer(
-                id: form.reader?[FormKey.token] ?? .v7(at: visit.now), amount: sum, amountValue: sum.typed,
-                amountText: visit.money(sum), fee: fee, feeKopecks: fee.kopecks, feeText: visit.money(fee), total: sum + fee,
-                totalText: visit.money(sum + fee), button: visit.tr("Pay %@ by card", visit.money(sum + fee)),
-                email: terms.receipts ? form.field(CardInputs.email) : nil)
+        let isTaken = read.shop?.takesPayments == true && terms.isOpen && account.isOpen
+        let reader = form.reader ?? visit.queryReader
+        var errors = FieldErrors()
+        let parts = read.shares.parts(in: reader, noting: &errors)
+        let others: [Field] = read.shares.accounts.map { other in
+            let input = TopUpShares.input(for: other.personID)
+            return .money(
+                input.name, visit.childName(other), value: reader[input] ?? "",
+                hint: visit.tr("The account has %@", visit.money(other.balance)), wrong: errors[input], isRequired: false)
         }
+        let amountWrong: String? = wrong?["amount"] ?? errors["amount"]
+        var offer: Offer?
+        if let sum, isTaken, amountWrong == nil, errors.messages.isEmpty { offer = Self.offer(sum, parts, read, form) }
         self.init(
             title: visit.tr("Top up"), purse: purse, path: path, payPath: path, takesCards: isTaken,
             feeWords: terms.fee == 0
@@ -101,8 +128,9 @@ extension CardPage {
             amount: .money(
                 "amount", visit.tr("Sum"), value: typed,
                 hint: visit.tr("From %@ to %@", visit.money(CardRules.least), visit.money(CardRules.most)),
-                wrong: wrong?["amount"] ?? (typed.isEmpty || sum != nil ? nil : Self.sumWords(visit)), isRequired: true),
-            offer: offer,
+                wrong: amountWrong ?? (typed.isEmpty || sum != nil ? nil : Self.sumWords(visit)), isRequired: true),
+            others: others, isForSeveral: others.contains { !$0.value.isEmpty },
+            trial: isTaken && read.shop?.isPlay == true ? visit.trialWords : nil, offer: offer,
             waiting: read.waiting.map {
                 Waiting(
                     id: $0.id, path: Routes.address("/ledger/children/{child}/payments/{payment}", child, $0.id),
@@ -110,6 +138,28 @@ extension CardPage {
             },
             hasWaiting: !read.waiting.isEmpty,
             transferCode: account.isOpen ? try read.details.map { try TransferCode($0, account: account, sum: sum, for: visit) } : nil)
+    }
+
+    /// - Parameter parts: of the other children.
+    private static func offer(_ sum: Money, _ parts: [StartCardPayment.Part], _ read: Reading, _ form: FormRenderer) -> Offer {
+        let visit = form.visit
+        let sums: [Money] = [sum] + parts.map(\.amount)
+        let fee: Money = sums.map { CardRules.fee(of: $0, at: read.terms.fee) }.total
+        let total: Money = sums.total + fee
+        let own = Share(child: visit.childName(read.account), amountText: visit.money(sum), name: nil, value: sum.typed)
+        let shares: [Share] = read.shares.accounts.compactMap { account in
+            parts.first { $0.child == account.personID }.map {
+                Share(
+                    child: visit.childName(account), amountText: visit.money($0.amount),
+                    name: TopUpShares.input(for: $0.child).name, value: $0.amount.typed)
+            }
+        }
+        return Offer(
+            id: form.reader?[FormKey.token] ?? .v7(at: visit.now), amount: sum, amountValue: sum.typed,
+            amountText: visit.money(sum), fee: fee, feeKopecks: fee.kopecks, feeText: visit.money(fee), total: total,
+            totalText: visit.money(total), button: visit.tr("Pay %@ by card", visit.money(total)),
+            email: read.terms.receipts ? form.field(CardInputs.email) : nil,
+            sbpButton: read.shop?.takesSBP == true ? visit.tr("Through SBP") : nil, shares: shares.isEmpty ? [] : [own] + shares)
     }
 
     /// A sum that may be paid by card.
@@ -142,6 +192,10 @@ struct CardPaymentPage: Page {
     /// Where the payer can go on, while he can.
     let payAt: String?
     let again: String?
+    /// For the payer of a payment for several children, each one's sum.
+    let shares: [String]
+    /// Says that no real money moves.
+    let trial: String?
     let purse: Purse
 }
 
@@ -153,36 +207,60 @@ extension CardPaymentPage {
             return (account, try tx.recentPurchases(of: account.id))
         }
         guard let (account, purchases) = read else { throw Problem.notFound }
+        // Another guardian of this child may be a stranger to the others, whom the bank's page names too.
+        let seesAll: Bool = !payment.isShared || payment.by == visit.viewer.personID
+        let shares: [(row: CardPayment, account: Account)] = try await database.read { tx in
+            guard seesAll, payment.isShared, let shared = try tx.sharedPayment(of: payment.id) else { return [] }
+            let accounts = try tx.accounts(.children(shared.rows.map(\.child)), at: visit.now)
+            return shared.rows.compactMap { row in accounts.first { $0.personID == row.child }.map { (row, $0) } }
+        }
+        let paid: Money = shares.isEmpty ? payment.total : shares.map(\.row.total).total
         let isChecking = payment.state == .open && !goesToAcquirer
         let (heading, sentence) =
             isChecking
             ? (visit.tr("Checking the payment"), visit.tr("If you have paid, do not pay again: the result appears here as soon as the bank answers."))
-            : visit.words(payment)
+            : visit.words(payment, paid: paid)
         let isTrouble = [.refused, .cancelled, .disputed].contains(payment.state)
         self.init(
-            title: visit.tr("Top-up by bank card"), payment: payment.id, state: payment.state.rawValue,
+            title: payment.isBySBP ? visit.tr("Top-up through SBP") : visit.tr("Top-up by bank card"),
+            payment: payment.id, state: payment.state.rawValue,
             isWaiting: !payment.state.isEnd, isChecking: isChecking, isCredited: payment.state == .credited, isTrouble: isTrouble, heading: heading,
             sentence: sentence, amount: payment.amount, fee: payment.fee, total: payment.total,
-            payAt: payment.state == .open ? payment.payAt : nil,
+            payAt: payment.state == .open && seesAll ? payment.payAt : nil,
             again: isTrouble && account.isOpen
-                ? Routes.address("/ledger/children/{child}/top-up", payment.child, query: ["amount": payment.amount.typed]) : nil,
+                ? Routes.address("/ledger/children/{child}/top-up", payment.child, query: ["amount": payment.amount.typed])
+                    + shares.filter { $0.row.id != payment.id && $0.account.isOpen }.map { Self.parameter($0.row) }.joined()
+                : nil,
+            shares: shares.map { share in
+                let sum: String = visit.money(share.row.amount)
+                let isBack: Bool = share.row.state == .returning || share.row.state == .returned
+                return "\(visit.childName(share.account)): \(isBack ? visit.tr("%@ goes back, as the account is closed", sum) : sum)"
+            }, trial: payment.isTest ? visit.trialWords : nil,
             purse: Purse(account, purchases: purchases, for: visit))
     }
+
+    /// Another child's sum, for the end of the top-up page's address.
+    private static func parameter(_ row: CardPayment) -> String { "&\(TopUpShares.input(for: row.child).name)=\(row.amount)" }
 }
 
 extension Visit {
+    var trialWords: String { tr("This is a trial installation: its test shop takes no real money.") }
+
     /// A payment's state as a heading and a sentence.
-    fileprivate func words(_ payment: CardPayment) -> (String, String) {
+    /// - Parameter paid: what the payer pays for all children.
+    fileprivate func words(_ payment: CardPayment, paid: Money) -> (String, String) {
         switch payment.state {
         case .asked:
             (tr("Waiting for the bank"), tr("The bank has not answered yet. We ask it again by ourselves; nothing is paid twice."))
         case .open:
-            (tr("Waiting for the bank"), tr("You pay %@ on the bank's page. When you have paid, this page says so by itself.", money(payment.total)))
+            (tr("Waiting for the bank"), tr("You pay %@ on the bank's page. When you have paid, this page says so by itself.", money(paid)))
         case .credited: (tr("%@ is on the account", money(payment.amount)), tr("It can be spent at once."))
+        case .cancelled where payment.reason == CardRules.testShop, .refused where payment.reason == CardRules.testShop:
+            (tr("Nothing was paid"), tr("The school's shop is a test shop, which takes no real money. Tell the school's accountant."))
         case .cancelled: (tr("Nothing was paid"), tr("The payment was not made and no money was taken."))
         case .refused: (tr("The bank did not accept the payment"), tr("No money was taken. Please try again later."))
-        case .returning: (tr("The money goes back to the card"), tr("The account was closed before you paid. The bank returns %@.", money(payment.total)))
-        case .returned: (tr("The money went back to the card"), tr("The account was closed before you paid. The bank has returned %@.", money(payment.total)))
+        case .returning: (tr("The money goes back to you"), tr("The account was closed before you paid. The bank returns %@.", money(payment.total)))
+        case .returned: (payment.isBySBP ? tr("Returned through SBP") : tr("The money went back to the card"), tr("The account was closed before you paid. The bank has returned %@.", money(payment.total)))
         case .disputed: (tr("The school must look at this payment"), tr("The bank's answer does not fit. Tell the accountant of the school the number below."))
         }
     }

@@ -33,6 +33,9 @@ enum CardRules {
     /// - Parameter left: of the payment's sum, before.
     static func back(_ amount: Money, of left: Money, fee: Money) -> Money { amount == left ? amount + fee : amount }
 
+    /// The reason of a payment that a test shop made outside a trial.
+    static let testShop: String = "test_shop"
+
     /// What the acquirer's word leads to.
     enum Step: Equatable {
         case wait
@@ -51,8 +54,10 @@ enum CardRules {
     /// - Parameters:
     ///   - total: what we asked for.
     ///   - isOpen: whether the child's account is.
-    static func step(_ payment: AcquirerPayment, order: UUID, total: Money, isOpen: Bool) -> Step {
+    ///   - isTrial: whether a test shop's payment counts.
+    static func step(_ payment: AcquirerPayment, order: UUID, total: Money, isOpen: Bool, isTrial: Bool = false) -> Step {
         guard payment.order == order, payment.total == total else { return .dispute }
+        guard isTrial || !payment.isTest else { return .end(reason: testShop) }
         switch payment.status {
         case .pending: return .wait
         case .waitingForCapture: return isOpen ? .capture : .letGo

@@ -15,6 +15,11 @@ struct CardTerms: Equatable, Sendable {
     var vat = 1
     var receiptMode = ReceiptMode.advance
 
+    /// Reads a fee that is typed as a percentage, from 0 to 10.
+    static func fee(percent: String) -> Int? {
+        Money(percent).flatMap { (0...1000).contains($0.kopecks) ? Int($0.kopecks) : nil }
+    }
+
     /// As people write it: `1,5`.
     var feePercent: String {
         let (whole, rest) = fee.quotientAndRemainder(dividingBy: 100)

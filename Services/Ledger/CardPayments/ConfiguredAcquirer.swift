@@ -11,7 +11,7 @@ enum ConfiguredAcquirer {
     }
 
     static let settings: [Setting] = [
-        Setting("acquirer.shop", "number of the shop at ЮKassa; without it no cards are taken"),
+        Setting("acquirer.shop", "number of the shop at ЮKassa; it takes the payments of schools without a shop of their own"),
         Setting("acquirer.secret", "secret key of the shop", isSecret: true),
         Setting("acquirer.address", "where ЮKassa's API v3 is", default: "https://api.yookassa.ru/v3"),
         Setting(
@@ -83,7 +83,8 @@ enum ConfiguredAcquirer {
     /// For `check`.
     static func check(_ parts: Parts) -> ReadinessCheck {
         ReadinessCheck("acquirer") {
-            guard let acquirer = try open(parts.configuration) else { return "no cards are taken: acquirer.shop is not given" }
+            _ = try shops(parts.configuration)
+            guard let acquirer = try open(parts.configuration) else { return "no shop for all schools: acquirer.shop is not given" }
             guard parts.publicAddress.hasPrefix("https://") else {
                 throw Misconfigured(description: "notifications come to an https address only; http.publicAddress is \(parts.publicAddress)")
             }

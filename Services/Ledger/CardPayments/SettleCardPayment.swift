@@ -73,12 +73,17 @@ struct SettleCardPayment: Sendable {
         do {
             let told = try await acquirer.create(shared.order(returnTo: publicAddress, accountNumbers: numbers))
             guard told.order == payment.id, told.total == shared.total else { return try await dispute(shared, told, at: now) }
+            guard shops.isTrial || !told.isTest else {
+                logger.critical("alarm: a test shop's payment is refused", metadata: ["payment": "\(payment.id.text)"])
+                return try await end(shared.rows, as: .refused, reason: CardRules.testShop, at: now)
+            }
             try await database.transaction { tx in
                 // Another copy may have heard the same, and more since.
                 guard try tx.sharedPayment(of: payment.id, isLocked: true)?.first.state == .asked else { return }
                 try tx.execute(
                     """
-                    update card_payment set state = 'open', acquirer_id = \(told.id), pay_at = \(told.payAt)
+                    update card_payment set state = 'open', acquirer_id = \(told.id), pay_at = \(told.payAt),
+                        is_test = \(told.isTest)
                     where id = any(\(shared.ids))
                     """)
             }
@@ -111,7 +116,8 @@ struct SettleCardPayment: Sendable {
             let accounts = try tx.lockedAccounts(ofChildren: shared.rows.map(\.child), at: now)
             guard accounts.count == shared.rows.count else { return .wait }
             let step = CardRules.step(
-                told, order: id, total: shared.total, isOpen: accounts.values.contains(where: \.isOpen))
+                told, order: id, total: shared.total, isOpen: accounts.values.contains(where: \.isOpen),
+                isTrial: shops.isTrial)
             switch step {
             case .wait, .capture, .letGo: break
             case .credit, .giveBack:
@@ -119,7 +125,12 @@ struct SettleCardPayment: Sendable {
                     if let account = accounts[payment.child], account.isOpen {
                         try credit(payment, told, to: account, in: tx, at: now)
                     } else {
-                        try tx.execute("update card_payment set state = 'returning', ask_at = \(now) where id = \(payment.id)")
+                        try tx.execute(
+                            """
+                            update card_payment set state = 'returning', ask_at = \(now),
+                                by_sbp = \(told.method.map { $0.way == .sbp } ?? payment.isBySBP)
+                            where id = \(payment.id)
+                            """)
                     }
                 }
             case .end(let reason):
@@ -154,10 +165,12 @@ struct SettleCardPayment: Sendable {
     private func credit(
         _ payment: CardPayment, _ told: AcquirerPayment, to account: Account, in tx: borrowing Transaction, at now: Date
     ) throws {
-        let card = told.card.map { "···· \($0)" }
+        let isBySBP: Bool = told.method.map { $0.way == .sbp } ?? payment.isBySBP
+        let card = isBySBP ? TopUp.sbp : told.card.map { "···· \($0)" }
         try tx.execute(
             """
             update card_payment set state = 'credited', transfer_id = \(payment.transferID), card = \(card),
+                by_sbp = \(isBySBP), is_test = \(told.isTest),
                 receipt = null, ask_at = null, ended_at = \(now)
             where id = \(payment.id)
             """)

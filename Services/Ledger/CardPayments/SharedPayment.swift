@@ -26,6 +26,6 @@ struct SharedPayment: Equatable, Sendable {
         return CardOrder(
             id: first.id, total: total,
             description: String("Пополнение \(accounts) \(accountNumbers.joined(separator: ", "))".prefix(128)),
-            returnAddress: publicAddress + first.path, receipt: first.receipt)
+            returnAddress: publicAddress + first.path, receipt: first.receipt, way: first.isBySBP ? .sbp : nil)
     }
 }

@@ -6,22 +6,17 @@ import Postgres
 struct StoredShop: Equatable, Sendable {
     let number: String
     let sealedSecret: Data
-    let isTest: Bool
-    /// Of the organisation that gets the money.
-    let inn: String?
     let changedAt: Date
 }
 
 extension StoredShop: Record {
     init(row: DatabaseRow) throws {
-        try self.init(
-            number: row["number"], sealedSecret: row["sealed_secret"], isTest: row["is_test"], inn: row["inn"],
-            changedAt: row["changed_at"])
+        try self.init(number: row["number"], sealedSecret: row["sealed_secret"], changedAt: row["changed_at"])
     }
 }
 
 extension Transaction {
-    private static let shopRows: SQL = "select number, sealed_secret, is_test, inn, changed_at from card_shop"
+    private static let shopRows: SQL = "select number, sealed_secret, changed_at from card_shop"
 
     func storedShop(_ number: String) throws -> StoredShop? {
         try record("\(Self.shopRows) where number = \(number)", as: StoredShop.self)
@@ -39,12 +34,24 @@ extension Transaction {
     func save(_ shop: StoredShop) throws {
         try execute(
             """
-            insert into card_shop (number, sealed_secret, is_test, inn, changed_at)
-            values (\(shop.number), \(shop.sealedSecret), \(shop.isTest), \(shop.inn), \(shop.changedAt))
-            on conflict (number) do update
-            set sealed_secret = excluded.sealed_secret, is_test = excluded.is_test, inn = excluded.inn,
-                changed_at = excluded.changed_at
+            insert into card_shop (number, sealed_secret, changed_at)
+            values (\(shop.number), \(shop.sealedSecret), \(shop.changedAt))
+            on conflict (number) do update set sealed_secret = excluded.sealed_secret, changed_at = excluded.changed_at
             """)
+    }
+
+    /// Seals every secret with the current key. Returns the shops whose secret no key opens.
+    func resealShops(with secrets: ShopSecrets?) throws -> [String] {
+        var unreadable: [String] = []
+        for shop in try records("\(Self.shopRows) order by number for update", as: StoredShop.self) {
+            guard let secrets, let secret = secrets.open(shop.sealedSecret, of: shop.number) else {
+                unreadable.append(shop.number)
+                continue
+            }
+            let sealed: Data = try secrets.seal(secret, for: shop.number)
+            try save(StoredShop(number: shop.number, sealedSecret: sealed, changedAt: shop.changedAt))
+        }
+        return unreadable
     }
 
     /// Sends a school's new payments to a stored shop, or with nil to the installation's. Returns whether that is news.

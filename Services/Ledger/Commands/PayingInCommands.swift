@@ -12,7 +12,7 @@ struct SetCardTermsCommand: AsyncParsableCommand {
 
     @Option(help: "Name of the school, where there are several.") var school: String?
     @Flag(help: "Cards are not taken.") var closed = false
-    @Option(help: "What the payer adds, in percent, as 1,5.") var fee = "0"
+    @Option(help: "What the payer adds, in percent, as 1,5. A seller may not ask for it.") var fee = "0"
     @Flag(help: "Receipts by 54-ФЗ are made by the acquirer.") var receipts = false
     @Option(help: "Tax system of the receipts, 1 to 6 (tag 1055).") var taxSystem: Int?
     @Option(help: "VAT code of the receipts, 1 to 12 (tag 1199); 1 is none.") var vat = 1
@@ -29,7 +29,7 @@ struct SetCardTermsCommand: AsyncParsableCommand {
 
     /// What was typed, as terms; or what is wrong with it.
     func terms() throws -> CardTerms {
-        guard let percent = Money(fee), percent >= .zero, percent.kopecks <= 1000 else {
+        guard let hundredths = CardTerms.fee(percent: fee) else {
             throw ValidationError("--fee is a percentage from 0 to 10 with at most two decimals.")
         }
         guard !receipts || taxSystem != nil else { throw ValidationError("receipts need --tax-system.") }
@@ -40,7 +40,7 @@ struct SetCardTermsCommand: AsyncParsableCommand {
             throw ValidationError("--payment-mode is one of \(ReceiptMode.allCases.map(\.rawValue).joined(separator: ", ")).")
         }
         return CardTerms(
-            isOpen: !closed, fee: Int(percent.kopecks), receipts: receipts, taxSystem: taxSystem, vat: vat, receiptMode: mode)
+            isOpen: !closed, fee: hundredths, receipts: receipts, taxSystem: taxSystem, vat: vat, receiptMode: mode)
     }
 
     func run() async throws {
@@ -48,6 +48,14 @@ struct SetCardTermsCommand: AsyncParsableCommand {
         try await withParts(of: LedgerService.self, options) { parts in
             let school = try await chosenSchool(school, parts.database)
             try await parts.database.transaction { try $0.set(terms, of: school, at: Date()) }
+        }
+        if terms.fee > 0 {
+            let warning: String = """
+                warning: a seller may not pass the acquirer's fee on to the payer (law on consumers' rights, \
+                art. 16.1, p. 4); see payments.md of the manual
+
+                """
+            FileHandle.standardError.write(Data(warning.utf8))
         }
         print(terms.isOpen ? "Cards are taken; the payer adds \(terms.feePercent) %; receipts: \(terms.receipts ? "yes" : "no")." : "Cards are not taken.")
     }

@@ -167,7 +167,7 @@ extension Visit {
         guard sum.isBack else { return words(sum.method) }
         return switch sum.method {
         case .cashDesk: sum.isReturn ? tr("reversed at the cash desk") : tr("paid out at the cash desk")
-        case .bankCard: tr("back to bank cards")
+        case .bankCard: tr("back to cards or through SBP")
         case .terminal, .bankRegister: tr("cancelled by payment systems")
         }
     }

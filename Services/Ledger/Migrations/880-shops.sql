@@ -3,9 +3,20 @@
 create table card_shop (
     number          text primary key,
     sealed_secret   bytea not null,                 -- with secrets.key, for this number
-    is_test         boolean not null,               -- what the acquirer said of the shop when the secret was entered
-    inn             text,
     changed_at      timestamptz not null
+);
+
+-- What the acquirer last said of a shop, the installation's too.
+create table shop_standing (
+    shop                text primary key,
+    is_accepted         boolean not null,           -- its secret; without that the rest is not known
+    is_enabled          boolean not null,
+    is_test             boolean not null,
+    takes_sbp           boolean not null,
+    makes_receipts      boolean not null,
+    makes_own_receipts  boolean not null,
+    inn                 text,
+    asked_at            timestamptz not null
 );
 
 -- The shop that takes a school's new payments; without a row it is the installation's.

@@ -103,7 +103,7 @@ struct BankPartyInputs: Inputs, ReadableInput {
     }
 
     /// Notes the errors between fields that are valid alone: KPP against INN, and accounts against the BIC.
-    private func noteMismatches(in reader: FormReader, _ errors: inout FieldErrors) {
+    func noteMismatches(in reader: FormReader, _ errors: inout FieldErrors) {
         let visit = reader.visit
         let digits = reader[inn]?.count
         if digits == 10, reader[kpp] == "" {

@@ -87,6 +87,7 @@ struct StatementRows {
         case .reversal(let purchase): visit.tr("Given back: %@", goods(purchase))
         case .refund(let purchase, _): visit.tr("Refund: %@", goods(purchase))
         case .topUp(.cashDesk): visit.tr("Top-up at the cash desk")
+        case .topUp(.bankCard) where line.what == TopUp.sbp: visit.tr("Top-up through SBP")
         case .topUp(.bankCard): visit.tr("Top-up by bank card")
         case .topUp(.terminal): visit.tr("Top-up at a terminal")
         case .topUp(.bankRegister): visit.tr("Top-up through a bank")
@@ -103,6 +104,7 @@ struct StatementRows {
         case .correction(.debt) where line.corrected?.cause == WrittenOffDebt.paidCause:
             visit.tr("Written-off debt paid")
         case .correction(.debt): visit.tr("Debt written off")
+        case .returned(.bankCard) where line.what == TopUp.sbp: visit.tr("Returned through SBP")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
         case .returned: visit.tr("Top-up cancelled by the payment system")
@@ -171,7 +173,8 @@ struct StatementRows {
         case .charge, .subsidised, .reversal, .refund, .refusal:
             line.device.map { _ in line.till ?? visit.tr("till of the canteen") }
         case .topUp(.cashDesk), .returned(.cashDesk): visit.tr("cash desk of the school")
-        case .topUp(.bankCard), .returned(.bankCard): line.what.isEmpty ? nil : visit.tr("card %@", line.what)
+        case .topUp(.bankCard), .returned(.bankCard):
+            line.what.isEmpty || line.what == TopUp.sbp ? nil : visit.tr("card %@", line.what)
         // The payment system or bank, as its contract with the school names it.
         case .topUp(.terminal), .topUp(.bankRegister), .returned(.terminal), .returned(.bankRegister):
             line.what.isEmpty ? nil : line.what

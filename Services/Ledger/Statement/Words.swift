@@ -55,7 +55,7 @@ extension Visit {
     func words(_ method: TopUpMethod) -> String {
         switch method {
         case .cashDesk: tr("at the cash desk")
-        case .bankCard: tr("by bank card")
+        case .bankCard: tr("by card or SBP")
         case .terminal: tr("at a terminal")
         case .bankRegister: tr("through a bank")
         }

@@ -221,7 +221,7 @@ struct Words: Sendable {
         case .familyTransfer where amount > .zero: tr("From another child of the family: %@", sum)
         case .familyTransfer: tr("To another child of the family: %@", sum)
         case .payout: tr("Paid out of the account: %@", sum)
-        case .cardReturn: tr("Back to the bank card: %@", sum)
+        case .cardReturn: tr("An online payment was returned: %@", sum)
         case .cancelledTopUp: tr("A top-up was cancelled: %@", sum)
         }
     }
@@ -266,7 +266,7 @@ struct Words: Sendable {
     private func method(_ method: TopUpMethod) -> String {
         switch method {
         case .cashDesk: tr("Top-up at the cash desk")
-        case .bankCard: tr("Top-up by bank card")
+        case .bankCard: tr("Top-up online")
         case .terminal: tr("Top-up at a terminal")
         case .bankRegister: tr("Top-up by bank transfer")
         }

@@ -21,7 +21,7 @@ import Testing
         let emulator = try await Emulator()
         try await Cabinet.story(
             school,
-            settings: ["acquirer.shop": Emulator.shop, "acquirer.secret": Emulator.secret, "acquirer.address": emulator.address + "/v3"]
+            settings: emulator.settings
         ) { try await tell($0, emulator) }
     }
 
@@ -133,7 +133,7 @@ import Testing
             // Nobody says anything: the loop asks by itself.
             let parts = try await LedgerService.parts(
                 database: school.database,
-                settings: ["acquirer.shop": Emulator.shop, "acquirer.secret": Emulator.secret, "acquirer.address": emulator.address + "/v3"])
+                settings: emulator.settings)
             let loop = AskAboutPayments(settle: try #require(LedgerService.settle(parts)), logger: Logger(label: "test"))
             try await loop.round(at: school.now + 3600)
             #expect(try await school.account(school.masha)?.balance == .roubles(300))
@@ -149,7 +149,7 @@ import Testing
             let mother = try await cabinet.mother()
             let parts = try await LedgerService.parts(
                 database: school.database,
-                settings: ["acquirer.shop": Emulator.shop, "acquirer.secret": Emulator.secret, "acquirer.address": emulator.address + "/v3"])
+                settings: emulator.settings)
             let settle = try #require(LedgerService.settle(parts))
             let path = "/ledger/children/\(school.masha.text)/top-up"
             let form = Self.form("100")

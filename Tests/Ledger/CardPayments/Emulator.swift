@@ -25,6 +25,14 @@ final class Emulator: Sendable {
 
     var address: String { program.address }
 
+    /// Ledger's settings for the emulator's first shop, which is a test shop.
+    var settings: [String: String] {
+        [
+            "acquirer.shop": Self.shop, "acquirer.secret": Self.secret, "acquirer.address": address + "/v3",
+            "acquirer.isTrial": "true",
+        ]
+    }
+
     func client(capturesAtOnce: Bool = true, secret: String = Emulator.secret) -> YooKassa {
         YooKassa(
             address: address + "/v3", shop: Self.shop, secret: secret, capturesAtOnce: capturesAtOnce,

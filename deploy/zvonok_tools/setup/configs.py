@@ -37,7 +37,8 @@ def write_new(installation: Installation, service: str, choices: Choices, databa
         "health.port": http_port(service) + 1000,
     }
     for setting in json.loads(run(installation.program(service), "settings", "--json")):
-        if setting["isRequired"] and setting["isSecret"]:
+        # Ledger runs without a secrets.key, but then no school can enter its shop.
+        if setting["key"] == "secrets.key" or setting["isRequired"] and setting["isSecret"]:
             settings.setdefault(setting["key"], new_secret())
         if setting["key"] == "newSchools.requireSecondStep":
             settings[setting["key"]] = True

@@ -1,0 +1,31 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The account to which families transfer money by the QR code.
+struct BankDetailsPage: Page {
+    static let template: String = "paying-in/details"
+    let title: String
+    let section: String = "desk"
+    let action: String
+    let fields: [Field]
+}
+
+extension BankDetailsPage {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school: UUID = try visit.uuid("school")
+        let inputs: BankDetailsForm = BankDetailsForm.inputs
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let stored: BankDetails? = try await database.read { try $0.bankDetails(of: school) }
+        title = visit.tr("Details for a transfer")
+        action = Routes.address("/ledger/schools/{school}/paying-in/details", school)
+        fields = [
+            form.field(inputs.payee, stored?.payee), form.field(inputs.inn, stored?.inn),
+            form.field(inputs.kpp, stored?.kpp), form.field(inputs.account, stored?.account),
+            form.field(inputs.bic, stored?.bic), form.field(inputs.bank, stored?.bank),
+            form.field(inputs.correspondent, stored?.correspondent == "0" ? nil : stored?.correspondent),
+            form.field(inputs.encoding, stored?.encoding),
+        ]
+    }
+}

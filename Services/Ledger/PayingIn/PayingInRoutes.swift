@@ -1,0 +1,47 @@
+import Directory
+import HTTPTypes
+import Messaging
+import Postgres
+import Service
+import Web
+
+/// The pages on which an accountant says where families' money goes.
+struct PayingInRoutes {
+    let database: Database
+    let outbox: Outbox
+    let shops: CardShops?
+
+    func add(to book: inout RouteBook) {
+        let school: RouteSubject = .school(parameter: "school")
+        let shop: String = "/ledger/schools/{school}/paying-in/shop"
+        let removal: String = "/ledger/schools/{school}/paying-in/shop/removal"
+        let terms: String = "/ledger/schools/{school}/paying-in/terms"
+        let details: String = "/ledger/schools/{school}/paying-in/details"
+        book.page("/ledger/desk/paying-in", .topUpAtDesk, about: .anySchool, inputs: Input.saved) { [database, shops] in
+            try await PayingInPage(for: $0, database, shops)
+        }
+        book.page(shop, .topUpAtDesk, about: school) { [database, shops] in
+            try await ShopPage(for: $0, database, shops)
+        }
+        book.form(
+            shop, .topUpAtDesk, about: school, inputs: ShopForm.inputs,
+            again: { [database, shops] in try await ShopPage(for: $0, database, shops, errors: $1) }
+        ) { [database, outbox, shops] in try await ShopForm.save($0, database, outbox, shops) }
+        book.post(removal, .topUpAtDesk, about: school) { [database, outbox, shops] in
+            try await ShopForm.remove($0, database, outbox, shops)
+        }
+        book.page(terms, .topUpAtDesk, about: school) { [database] in try await CardTermsPage(for: $0, database) }
+        book.form(
+            terms, .topUpAtDesk, about: school, inputs: CardTermsForm.inputs,
+            again: { [database] in try await CardTermsPage(for: $0, database, errors: $1) }
+        ) { [database, shops] in try await CardTermsForm.save($0, database, shops) }
+        book.page(details, .topUpAtDesk, about: school) { [database] in try await BankDetailsPage(for: $0, database) }
+        book.form(
+            details, .topUpAtDesk, about: school, inputs: BankDetailsForm.inputs,
+            again: { [database] in try await BankDetailsPage(for: $0, database, errors: $1) }
+        ) { [database, outbox] in try await BankDetailsForm.save($0, database, outbox) }
+        book.askAgain(before: .post, shop, removal, details)
+        // An older one would log a shop as the payer's account, and tell the director nothing of the first details.
+        for path in [shop, details] { book.awaitUpgrade(of: ["identity"], to: "0.5.0", at: path, database) }
+    }
+}
