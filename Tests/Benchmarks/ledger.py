@@ -182,7 +182,8 @@ def _prepare_single(system: System):
     path = "set search_path = ledger; set session_replication_role = replica;"
     made = f"""(
         select ('{CHILD}' || {FIRST} + n)::uuid as id, n, m.* from generate_series(1, {len(system.pupils)}) n, (
-            select to_jsonb(m) as like_him, m.school_id from meals_account m where m.is_open and m.held = 0 and not m.subsidised limit 1
+            select to_jsonb(m) as like_him, m.school_id from meals_account m
+            where m.is_open and m.held = 0 and not m.subsidised and m.pupil_version > 0 limit 1
         ) m
     ) made"""
     system.ask(f"{path} insert into account select id, 'meals', school_id, id, now() from {made}")

@@ -42,7 +42,7 @@ PAGES = {
     "class-teacher": ["/", "/journal/gradebook", "/journal/quizzes", "/identity/invitations", "/identity/consents", "/identity/classes/{class}/consents", "/canteen/meals",
                       "/journal/classes/{class}/results", "/journal/classes/{class}/control-works", "/journal/classes/{class}/report", "/journal/my-class",
                       "/journal/classes/{class}/register", "/journal/children/{child}/earlier-marks", "/journal/children/{child}/written-marks", "/journal/classes/{class}/missed", "/journal/classes/{class}/releases", "/journal/classes/{class}/papers", "/access/class-books"],
-    "subjectTeacher": ["/", "/journal/gradebook", "/journal/report", "/access/my-books"],
+    "subjectTeacher": ["/", "/journal/gradebook", "/journal/report", "/access/my-books", "/ledger/my-account"],
     "accountant": ["/", "/ledger/desk", "/ledger/desk/receipts", "/ledger/settlement", "/ledger/cash-outs", "/canteen/categories", "/ledger/subsidies", "/ledger/certificates", "/canteen/sales"],
     "cashier": ["/", "/canteen/till", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
     "kitchen": ["/", "/canteen/kitchen", "/canteen/kitchen/portions", "/canteen/kitchen/day", "/canteen/complaints"],

@@ -122,7 +122,8 @@ import Testing
             let child = try await story.id("P1")
             let ledger = six.member("ledger")
             try await eventually(within: .seconds(30), "the account is open") {
-                try await ledger.database.rows("select count(*) from meals_account where is_open", as: Int.self) == [1]
+                try await ledger.database.rows(
+                    "select count(*) from meals_account where is_open and not is_staff", as: Int.self) == [1]
             }
             let topUp = TopUpAtDesk(id: .v7(), child: child, amount: Money(kopecks: 28_600), receipt: "1", by: .v7())
             try await ledger.database.transaction { _ = try topUp.run(in: $0, ledger.outbox, at: Date()) }
@@ -183,9 +184,11 @@ import Testing
             // The account went along, number, money and all.
             let school = try await identity.database.rows("select school_id from pupil where person_id = \(child)", as: UUID.self)
             try await eventually(within: .seconds(30), "the account is at the pupil's school") {
-                try await ledger.database.rows("select school_id from meals_account", as: UUID.self) == school
+                try await ledger.database.rows("select school_id from meals_account where not is_staff", as: UUID.self) == school
             }
-            #expect(try await ledger.database.rows("select balance from meals_account", as: Money.self) == [Money(kopecks: 28_600)])
+            let balances: [Money] = try await ledger.database.rows(
+                "select balance from meals_account where not is_staff", as: Money.self)
+            #expect(balances == [Money(kopecks: 28_600)])
             // The family reads each step once.
             let expected = Set([first, last]).count * 3
             try await eventually(within: .seconds(30), "the family reads every step") {

@@ -48,7 +48,7 @@ def load(installation: Installation) -> Demo:
     for name, lines in lists.items():
         write(folder / f"{name}.csv", list(lines[0]), [list(line.values()) for line in lines])
     demo.run("identity", "import-roster", *(folder / f"{name}.csv" for name in lists if name != "cards"), "--wait")
-    for table in ("ledger.account where kind = 'meals'", *(f"{service}.directory_pupil" for service in SERVICES[1:])):
+    for table in ("ledger.meals_account where pupil_version > 0", *(f"{service}.directory_pupil" for service in SERVICES[1:])):
         wait_for_rows(demo, table, len(pupils))
     demo.run("access", "import-cards", folder / "cards.csv", "--wait", "--school", SCHOOL)
     demo.run("canteen", "import-products", LISTS / "products.csv", "--school", SCHOOL)

@@ -8,17 +8,20 @@ import Testing
 
 @testable import Ledger
 
-/// Random lives of three accounts: charges, repeats, second attempts, withdrawals, limits, top-ups, sales without a
+/// Random lives of four accounts, one of them a teacher's: charges, repeats, second attempts, withdrawals, limits, top-ups, sales without a
 /// connection, over several days.
 @Suite("Histories", .database(LedgerService.migrations)) struct HistoryTests {
     let school = SchoolOfTests()
+    let teacher: UUID = .v7()
+    var buyers: [UUID] { school.children + [teacher] }
 
     @Test("BY-01, BY-02, AC-07, AC-11: whatever happens, the books answer as the plain rules do", arguments: Seeds.of(UInt64(1)...12))
     func booksAgreeWithThePlainRules(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()
+        try await school.employ(teacher, at: [school.school])
         var naive = NaiveBooks()
-        for child in school.children { naive.purses[child] = NaiveBooks.Purse() }
+        for child in buyers { naive.purses[child] = NaiveBooks.Purse() }
         var asked: [Charge] = []
         var now = school.now
 
@@ -27,7 +30,7 @@ import Testing
             let today = SchoolZone.moscow.day(of: now)
             switch Int.random(in: 0...9, using: &dice) {
             case 0:
-                let child = try #require(school.children.randomElement(using: &dice))
+                let child = try #require(buyers.randomElement(using: &dice))
                 let sum = Int64.random(in: 1...400, using: &dice)
                 try await school.topUp(child, sum, receipt: "\(seed)-\(step)", at: now)
                 naive.purses[child]?.balance += .roubles(sum)
@@ -56,7 +59,7 @@ import Testing
                 #expect(outcomes.map { $0?.answer } == expected, "seed \(seed), step \(step)")
                 asked += batch
             }
-            for child in school.children {
+            for child in buyers {
                 let account = try #require(try await school.account(child, at: now))
                 #expect(account.balance == naive.purses[child]?.balance, "seed \(seed), step \(step)")
                 #expect(account.spentToday == naive.purses[child]?.spent[today] ?? .zero, "seed \(seed), step \(step)")
@@ -85,7 +88,7 @@ import Testing
         let offline = Int.random(in: 0...9, using: &dice) == 0
         let late = Int.random(in: 0...9, using: &dice) == 0
         return school.charge(
-            stranger ? dice.uuid() : school.children[Int.random(in: 0...2, using: &dice)],
+            stranger ? dice.uuid() : buyers[Int.random(in: 0...3, using: &dice)],
             Int64.random(in: 1...150, using: &dice), Bool.random(using: &dice) ? .personal : .collective,
             id: dice.uuid(), sale: dice.uuid(), expires: late ? now - 1 : now + 1,
             offline: offline ? SchoolZone.moscow.day(of: now) + Int.random(in: -2...1, using: &dice) : nil)
