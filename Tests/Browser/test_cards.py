@@ -52,6 +52,21 @@ def test_a_mother_pays_by_card(visitor, family, size):
     expect(page.get_by_text("···· 4477").first).to_be_visible()
 
 
+def test_one_payment_through_sbp_fills_two_accounts(visitor, family):
+    first, second = family[0]["id"], family[1]["id"]
+    page = visitor("guardian", PHONE).go(f"/ledger/children/{first}/top-up?amount=110")
+    before = [balance(page, first), balance(page, second)]
+    page.get_by_text("Заплатить сразу и за других детей").click()
+    page.locator(f"[name='for-{second}']").fill("120")
+    page.get_by_role("button", name="Продолжить").click()
+    page.get_by_role("button", name="Через СБП").click()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("230.00 ₽")
+    page.get_by_role("button", name="Оплатить").click()
+    expect(page.get_by_role("heading", name=re.compile("110\\s₽ зачислено на счёт"))).to_be_visible()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Пополнение через СБП")
+    assert [balance(page, first), balance(page, second)] == [before[0] + 11_000, before[1] + 12_000]
+
+
 def test_who_refuses_at_the_bank_pays_nothing(visitor, family):
     """AC-02: nothing was paid, and she can try again."""
     child = family[0]["id"]

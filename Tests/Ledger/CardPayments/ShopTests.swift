@@ -1,0 +1,276 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Logging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+/// Schools' shops, СБП and payments for several children, over the pages and against the acquirer's emulator.
+@Suite("Shops", .database(LedgerService.migrations)) struct ShopTests {
+    let school = SchoolOfTests()
+
+    private struct Scene: Sendable {
+        let cabinet: Cabinet
+        let emulator: Emulator
+        let settle: SettleCardPayment
+        let watch: WatchShops
+
+        var school: SchoolOfTests { cabinet.school }
+        var root: String { "/ledger/schools/\(school.school.text)/paying-in" }
+        var topUp: String { "/ledger/children/\(school.masha.text)/top-up" }
+
+        /// Opens a shop at the emulator and lets the accountant enter it; returns its number and secret.
+        @discardableResult
+        func connectShop() async throws -> [String: String] {
+            let shop = try await emulator.control("shops", "{}")
+            let saved = try await cabinet.accountant().post(root + "/shop", shop)
+            try #require(saved.status == .seeOther, "\(saved.body)")
+            return shop
+        }
+
+        /// The mother presses a button of Masha's page.
+        func begin(_ fields: [String: String]) async throws -> CardPayment {
+            let token: UUID = .v7()
+            let sent = try await cabinet.mother().post(topUp, fields.merging(["id": token.text, "fee": "0"]) { $1 })
+            try #require(sent.status == .seeOther, "\(sent.body)")
+            let id: UUID = FormKey.made(of: token, at: school.school)
+            let payment: CardPayment? = try await school.database.read { try $0.cardPayment(.id(id)) }
+            return try #require(payment)
+        }
+
+        @discardableResult
+        func pay(_ payment: CardPayment) async throws -> CardPayment? {
+            try await emulator.payer(try #require(payment.payAt), says: "pay")
+            return try await settle.run(payment.id, at: school.now)
+        }
+
+        func changesTold() async throws -> Int { try await school.said().count { $0 == SupplyAccountChanged.name } }
+    }
+
+    private func story(isTrial: Bool = true, _ tell: @escaping @Sendable (Scene) async throws -> Void) async throws {
+        let emulator = try await Emulator()
+        let settings = emulator.settings.merging(["secrets.key": "a key", "acquirer.isTrial": "\(isTrial)"]) { $1 }
+        let parts = try await LedgerService.parts(database: school.database, settings: settings)
+        let settle: SettleCardPayment = try #require(LedgerService.settle(parts))
+        let watch: WatchShops = LedgerService.watchShops(parts)
+        try await Cabinet.story(school, settings: settings) {
+            try await tell(Scene(cabinet: $0, emulator: emulator, settle: settle, watch: watch))
+        }
+    }
+
+    @Test("A payment is settled and refunded by the shop that took it, whatever the school has chosen since")
+    func shopForGood() async throws {
+        try await story { scene in
+            let school = scene.school
+            let accountant = try await scene.cabinet.accountant()
+            let early = try await scene.begin(["amount": "100"])
+            let shop = try await scene.connectShop()
+            let late = try await scene.begin(["amount": "200"])
+            #expect(early.shop == Emulator.shop && late.shop == shop["shop"] && early.isTest && !late.isTest)
+            #expect(try await scene.pay(early)?.state == .credited)
+            #expect(try await accountant.post(scene.root + "/shop/removal", [:]).status == .seeOther)
+            #expect(try await scene.pay(late)?.state == .credited)
+            _ = try await accountant.post(
+                "/ledger/schools/\(school.school.text)/card-payments/\(late.id.text)/refunds",
+                ["id": UUID.v7().text, "amount": "50", "reason": "Ошиблись суммой"])
+            #expect(try await school.account(school.masha)?.balance == .roubles(250))
+            #expect(try await scene.begin(["amount": "10"]).shop == Emulator.shop)
+            #expect(try await scene.changesTold() == 2)
+            // As a copy of the released version would count its question before it asks the installation's shop.
+            try await scene.connectShop()
+            let own = try await scene.begin(["amount": "10"])
+            await #expect(throws: (any Error).self) {
+                try await school.database.execute("update card_payment set asks = asks + 1 where id = \(own.id)")
+            }
+        }
+    }
+
+    @Test("A secret is tried before it is stored, is stored sealed, and comes back on no page") func secret() async throws {
+        try await story { scene in
+            let accountant = try await scene.cabinet.accountant()
+            let shop = try await scene.connectShop()
+            let secret: String = try #require(shop["secret"])
+            let wrong = try await accountant.post(scene.root + "/shop", shop.merging(["secret": "live_other"]) { $1 })
+            #expect(wrong.body.contains("не принимает этот ключ") && !wrong.body.contains("live_other"))
+            #expect(try await accountant.post(scene.root + "/shop", shop).status == .seeOther)
+            #expect(try await scene.changesTold() == 1)
+            for path in ["/shop", "/shop.json", "/terms", "/details"] {
+                let page = try await accountant.get(scene.root + path)
+                #expect(page.status == .ok && !page.body.contains(secret) && !page.body.contains("{{"), "\(path)")
+            }
+            let all: [StoredShop] = try await scene.school.database.read { try $0.storedShops() }
+            let stored: StoredShop = try #require(all.first)
+            #expect(stored.sealedSecret.range(of: Data(secret.utf8)) == nil)
+            #expect(ShopSecrets(key: "a key").open(stored.sealedSecret, of: "1") == nil)
+            let rotated = ShopSecrets(key: "new", previousKey: "a key")
+            let unreadable: [String] = try await scene.school.database.transaction { try $0.resealShops(with: rotated) }
+            let resealed: StoredShop? = try await scene.school.database.read { try $0.storedShop(stored.number) }
+            #expect(unreadable.isEmpty)
+            #expect(ShopSecrets(key: "new").open(try #require(resealed).sealedSecret, of: stored.number) == secret)
+            // This copy still has the old key alone: the money must not go to the installation's shop.
+            let refused = try await scene.cabinet.mother().post(scene.topUp, ["amount": "100", "fee": "0"])
+            #expect(refused.status == .notFound)
+            #expect(try await scene.watch.refresh(at: scene.school.now) == [stored.number])
+        }
+    }
+
+    @Test("Only the school's accountant with a fresh proof redirects its money") func grave() async throws {
+        try await story { scene in
+            let shop = try await scene.emulator.control("shops", "{}")
+            let stale = try await scene.cabinet.reader(scene.school.accountant, provedUntil: .distantPast)
+            let other = try await scene.cabinet.reader(scene.cabinet.otherAccountant)
+            for path in ["/shop", "/shop/removal", "/details"] {
+                #expect(try await stale.post(scene.root + path, shop).body.contains("Подтвердите, что это вы"))
+                #expect(try await other.post(scene.root + path, shop).status != .seeOther)
+            }
+            #expect(try await scene.school.database.rows("select count(*) from card_shop", as: Int.self) == [0])
+        }
+    }
+
+    @Test("Outside a trial a test shop gives no money: not in a payment, on the page, or when it is entered")
+    func testShop() async throws {
+        try await story(isTrial: false) { scene in
+            let mother = try await scene.cabinet.mother()
+            let refused = try await scene.begin(["amount": "100"])
+            #expect(refused.state == .refused && refused.payAt == nil)
+            #expect(try await mother.get(refused.path).body.contains("тестовый магазин"))
+            // One that was opened before test shops were refused.
+            var shops: CardShops = scene.settle.shops
+            shops.isTrial = true
+            let before = SettleCardPayment(
+                database: scene.school.database, outbox: scene.school.outbox, shops: shops,
+                publicAddress: "https://localhost", logger: Logger(label: "test"))
+            let start = StartCardPayment(
+                id: .v7(), child: scene.school.masha, amount: .roubles(100), fee: .zero, email: nil,
+                by: scene.school.mother)
+            _ = try await scene.school.database.transaction { try start.run(in: $0, at: scene.school.now) }
+            let open: CardPayment? = try await before.run(start.id, at: scene.school.now)
+            #expect(try await scene.pay(try #require(open))?.state == .cancelled)
+            #expect(try await scene.school.account(scene.school.masha)?.balance == .zero)
+            #expect(try await scene.watch.refresh(at: scene.school.now) == [Emulator.shop])
+            #expect(try await mother.get(scene.topUp).body.contains("сейчас не пополнить"))
+            let another = try await scene.emulator.control("shops", #"{"test": true}"#)
+            let entered = try await scene.cabinet.accountant().post(scene.root + "/shop", another)
+            #expect(entered.status == .unprocessableContent && entered.body.contains("Это тестовый магазин"))
+        }
+    }
+
+    @Test("A trial says so while its shop is a test shop") func trial() async throws {
+        try await story { scene in
+            let mother = try await scene.cabinet.mother()
+            let payment = try await scene.begin(["amount": "100"])
+            for path in [scene.topUp, payment.path] { #expect(try await mother.get(path).body.contains("пробная")) }
+            try await scene.connectShop()
+            #expect(try await !mother.get(scene.topUp).body.contains("пробная"))
+        }
+    }
+
+    @Test("A secret that was changed at the acquirer is counted and named until it is entered again")
+    func changedSecret() async throws {
+        try await story { scene in
+            let now: Date = scene.school.now
+            let number: String = try #require(try await scene.connectShop()["shop"])
+            #expect(try await scene.watch.refresh(at: now) == [])
+            let changed = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "secret": "live_new"}"#)
+            #expect(try await scene.watch.refresh(at: now) == [number])
+            let faults: [String] = try await scene.watch.report().faults
+            #expect(faults == ["shop \(number) has a secret that the acquirer does not accept"])
+            let accountant = try await scene.cabinet.accountant()
+            #expect(try await accountant.get("/ledger/desk/paying-in").body.contains("больше не действует"))
+            #expect(try await accountant.post(scene.root + "/shop", changed).status == .seeOther)
+            #expect(try await scene.watch.refresh(at: now) == [])
+        }
+    }
+
+    @Test("Receipts, fee and bank details are entered on pages, and a fee is warned of") func terms() async throws {
+        try await story { scene in
+            let school = scene.school
+            let accountant = try await scene.cabinet.accountant()
+            var terms = ["open": "yes", "receipts": "yes", "tax-system": "0", "vat": "1", "mode": "advance", "fee": "1,5"]
+            #expect(try await accountant.post(scene.root + "/terms", terms).status == .unprocessableContent)
+            terms["tax-system"] = "2"
+            #expect(try await accountant.post(scene.root + "/terms", terms).status == .seeOther)
+            let stored: CardTerms = try await school.database.read { try $0.cardTerms(of: school.school) }
+            #expect(stored == CardTerms(fee: 150, receipts: true, taxSystem: 2))
+            var details = [
+                "name": "ООО «Школьное питание»", "inn": "7707083893", "kpp": "770701001", "bank": "ПАО Сбербанк",
+                "account": "40702810200000000002", "bic": "044525225", "correspondent": "30101810400000000225",
+            ]
+            #expect(try await accountant.post(scene.root + "/details", details).status == .unprocessableContent)
+            details["account"] = "40702810200000000001"
+            #expect(try await accountant.post(scene.root + "/details", details).status == .seeOther)
+            let page = try await accountant.get("/ledger/desk/paying-in").body
+            #expect(page.contains("ст. 16.1") && page.contains("40702810200000000001"))
+        }
+    }
+
+    @Test("Money through СБП is not called a card's") func sbp() async throws {
+        try await story { scene in
+            let school = scene.school
+            let mother = try await scene.cabinet.mother()
+            #expect(try await mother.get(scene.topUp + "?amount=100").body.contains("Через СБП"))
+            let payment = try await scene.begin(["amount": "100", "way": "sbp"])
+            #expect(try await scene.pay(payment)?.isBySBP == true)
+            _ = try await scene.cabinet.accountant().post(
+                "/ledger/schools/\(school.school.text)/card-payments/\(payment.id.text)/refunds",
+                ["id": UUID.v7().text, "amount": "40", "reason": "Ошиблись суммой"])
+            let statement = try await mother.get("/ledger/children/\(school.masha.text)/statement").body
+            #expect(statement.contains("Пополнение через СБП") && statement.contains("Возврат через СБП"))
+            #expect(!statement.contains("банковск") && !statement.contains("карта СБП"))
+        }
+    }
+
+    @Test("One payment fills two accounts once, and a stranger's child is not among them") func twoChildren() async throws {
+        try await story { scene in
+            let school = scene.school
+            let mother = try await scene.cabinet.mother()
+            let offer = try await mother.get(scene.topUp + "?amount=100&for-\(school.egor.text)=250").body
+            #expect(offer.contains("Оплатить 350\u{a0}₽ картой") && !offer.contains(school.timur.text))
+            let foreign = try await mother.post(scene.topUp, ["amount": "100", "for-\(school.timur.text)": "50"])
+            #expect(foreign.status == .unprocessableContent)
+            let payment = try await scene.begin(["amount": "100", "for-\(school.egor.text)": "250"])
+            try await scene.pay(payment)
+            let shared: SharedPayment? = try await school.database.read { try $0.sharedPayment(of: payment.id) }
+            for id in try #require(shared).ids { try await scene.settle.run(id, at: school.now) }
+            #expect(try await school.account(school.masha)?.balance == .roubles(100))
+            #expect(try await school.account(school.egor)?.balance == .roubles(250))
+            #expect(try await school.database.rows("select count(*) from card_payment", as: Int.self) == [2])
+            #expect(try await mother.get(payment.path).body.contains("Егор: 250\u{a0}₽"))
+            #expect(try await school.firstDifference() == nil)
+        }
+    }
+
+    @Test("The part of a child who has left meanwhile goes back alone") func oneLeaves() async throws {
+        try await story { scene in
+            let school = scene.school
+            let payment = try await scene.begin(["amount": "100", "for-\(school.egor.text)": "250"])
+            let gone = school.pupil(school.masha, number: 1, version: 2, ended: true)
+            try await school.database.transaction {
+                try WhenPupilAppears(pupil: gone, version: 2).react(in: $0, school.outbox, at: school.now)
+            }
+            #expect(try await scene.pay(payment)?.state == .returning)
+            #expect(try await scene.settle.run(payment.id, at: school.now)?.state == .returned)
+            let told = try await scene.emulator.client().payment(try #require(payment.acquirerID))
+            #expect(told.refunded == .roubles(100))
+            #expect(try await school.account(school.egor)?.balance == .roubles(250))
+            #expect(try await school.firstDifference() == nil)
+        }
+    }
+
+    @Test("Children of two shops share no payment") func twoShops() async throws {
+        try await story { scene in
+            let school = scene.school
+            let elsewhere: UUID = .v7()
+            let before: Bool = try await school.database.read { try $0.canSharePayment(school.school, with: elsewhere) }
+            try await scene.connectShop()
+            let after: Bool = try await school.database.read { try $0.canSharePayment(school.school, with: elsewhere) }
+            #expect(before && !after)
+        }
+    }
+}
