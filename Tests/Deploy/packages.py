@@ -305,6 +305,7 @@ def test_the_key_is_rotated_and_a_password_changed(story: Story) -> None:
     story.type("zvonok-setup")
     assert story.first.starts() == ["zvonok-identity.service", "zvonok-ledger.service"]
     story.type("identity reseal-secrets")
+    assert "sealed with secrets.key" in story.type("ledger reseal-secrets")
     number = story.sql("select roster_number from identity.person where roster_number is not null limit 1")
     story.first.write("/srv/snils.csv", f"person_number,snils\n{number},112-233-445 95\n")
     assert "1 numbers taken" in story.type("identity import-snils", values={"FILE": "snils.csv"})

@@ -33,8 +33,9 @@ struct CardShops: Sendable {
     ///
     /// Throws ``AcquirerFailure/notTrusted(_:)`` when there is no secret for it.
     func shop(of payment: CardPayment, in transaction: borrowing Transaction) throws -> CardShop {
-        guard let shop = try shop(numbered: payment.shop, in: transaction) else {
-            throw AcquirerFailure.notTrusted("no secret of shop \(payment.shop ?? "acquirer.shop") can be read")
+        let number: String? = try payment.shop ?? transaction.first("select number from first_shop", as: String.self)
+        guard let shop = try shop(numbered: number, in: transaction) else {
+            throw AcquirerFailure.notTrusted("no secret of shop \(number ?? "acquirer.shop") can be read")
         }
         return shop
     }

@@ -34,6 +34,9 @@ struct WatchShops: RepeatedWork {
 
     /// Stores what the acquirer says, and returns the shops in use that take no payments. Silence changes nothing.
     func refresh(at now: Date) async throws -> [String] {
+        if let own = shops?.installation {
+            try await database.execute("insert into first_shop (number) values (\(own.number)) on conflict do nothing")
+        }
         let findings: [Finding] = try await ask()
         return try await database.transaction { tx in
             var unusable: [String] = []

@@ -91,6 +91,22 @@ import Testing
         }
     }
 
+    @Test("A payment that names no shop stays with the first one, also when that moves from the settings to a school")
+    func earlierPayment() async throws {
+        try await story { scene in
+            let school = scene.school
+            _ = try await scene.watch.refresh(at: school.now)
+            var shops: CardShops = scene.settle.shops
+            shops.installation = CardShop(number: "7", acquirer: BadAcquirer(seed: 1, losses: 0), isInstallations: true)
+            let sealed: Data = try #require(shops.secrets).seal(Emulator.secret, for: Emulator.shop)
+            let found: String = try await school.database.transaction { [shops] tx in
+                try tx.save(StoredShop(number: Emulator.shop, sealedSecret: sealed, changedAt: school.now))
+                return try shops.shop(of: .unknown, in: tx).number
+            }
+            #expect(found == Emulator.shop)
+        }
+    }
+
     @Test("A secret is tried before it is stored, is stored sealed, and comes back on no page") func secret() async throws {
         try await story { scene in
             let accountant = try await scene.cabinet.accountant()
