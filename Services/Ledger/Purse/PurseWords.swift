@@ -8,7 +8,7 @@ extension Visit {
         let holds = account.holds
         var parts: [String] = []
         if holds.cashOuts > .zero { parts.append(tr("%@ is held: the family has asked for it to be paid out", money(holds.cashOuts))) }
-        if holds.cardReturns > .zero { parts.append(tr("%@ is on its way back to a bank card", money(holds.cardReturns))) }
+        if holds.cardReturns > .zero { parts.append(tr("%@ is on its way back to the payer", money(holds.cardReturns))) }
         if holds.allowances > .zero {
             parts.append(tr("%@ of it is kept for a lunch in case the canteen has no connection", money(holds.allowances)))
         }

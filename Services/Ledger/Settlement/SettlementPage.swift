@@ -187,7 +187,7 @@ extension Visit {
     func words(_ line: Settlement.Line) -> String {
         switch (line.kind, line.side) {
         case ("topUp", "cashDesk"): tr("Cash at the desk")
-        case ("topUp", "acquiring"): tr("Bank cards")
+        case ("topUp", "acquiring"): tr("Bank cards and SBP")
         case ("topUp", "terminal"): tr("Terminals")
         case ("topUp", "bankRegister"): tr("Banks")
         case (_, "writeOffs"): line.amount < .zero ? tr("Written-off debts paid after all") : tr("Debts written off")
@@ -199,7 +199,7 @@ extension Visit {
         case ("correction", "municipality"):
             line.purchase == "collective" ? tr("Budget: recount of meals by the class's request") : tr("Budget: recount of meals at the till")
         case ("refund", "municipality"): tr("Back to the budget: refunds")
-        case ("return", "acquiring"): tr("Returned to bank cards")
+        case ("return", "acquiring"): tr("Returned to bank cards and through SBP")
         case ("return", "cashDesk"): tr("Top-ups reversed at the desk")
         case ("return", _): tr("Top-ups cancelled by payment systems")
         case ("payout", "cashDesk"): tr("Paid out at the desk")
