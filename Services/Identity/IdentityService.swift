@@ -57,6 +57,7 @@ import Web
         InvitationRoutes(cabinet: cabinet).add(to: &book)
         TransferRoutes(cabinet: cabinet).add(to: &book)
         OrderRoutes(cabinet: cabinet).add(to: &book)
+        StudyCertificateRoutes(cabinet: cabinet).add(to: &book)
         BookRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
         SchoolExport.add(to: &book, cabinet)
         KioskRoutes(cabinet: cabinet).add(to: &book)

@@ -20,7 +20,8 @@ import Testing
             "Contact", "Gosuslugi", "PageParts", "Versions", "Modules", "Warnings", "Consents", "Grants", "Invitations",
             "Registration", "SignIn", "Recovery", "RoleOffers", "Profile", "Families", "Looks", "Contracts", "Kiosks",
             "Certificates", "Orders", "Moves", "Roster", "ClassLists", "Export", "PeoplePages", "Merging", "Entry",
-            "Municipalities", "Staff", "OrderPages", "AlphabeticalBook", "SchoolExport", "YearChange", "Uploads",
+            "Municipalities", "Staff", "Letterhead", "OrderPages", "StudyCertificates", "AlphabeticalBook",
+            "SchoolExport", "YearChange", "Uploads",
             "Commands",
         ],
         "Journal": [

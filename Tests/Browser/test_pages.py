@@ -58,6 +58,8 @@ PAGES = {
         "/identity/children/{child}/contract/print", "/identity/invitations", "/identity/classes/{class}/invitations", "/identity/transfers",
         "/identity/staff", "/identity/people/{parent}/roles", "/identity/audit", "/identity/guesses", "/identity/consents", "/identity/consent-texts",
         "/identity/schools/{school}/orders", "/identity/schools/{school}/alphabetical-book",
+        "/identity/schools/{school}/study-certificates?q=иван", "/identity/schools/{school}/letterhead",
+        "/journal/schools/{school}/movement",
         "/identity/schools/{school}/orders/new?kind=promotion&from={class}",
         "/identity/modules", "/identity/terminals", "/access/devices", "/access/schools/{school}/visitor-term", "/notifier/messages", "/notifier/fates", "/notifier/fates?all=1",
         "/notifier/applications", "/notifier/applications/{parent}"],

@@ -99,6 +99,7 @@ import Web
             StaffSections.of([.curator]) == [
                 "timetable", "substitutions", "groups", "cards", "people", "invitations", "transfers", "arrivals", "devices", "staff", "meals",
                 "consents", "my-books", "my-account", "visitors", "roll-call", "early-leave", "orders", "year-change",
+                "leavers", "movement", "study",
             ])
         #expect(
             StaffSections.of([.director]) == [
@@ -106,7 +107,7 @@ import Web
                 "arrivals", "staff", "meals",
                 "consents", "categories", "my-books", "my-account", "visitors", "roll-call", "early-leave", "fire", "month", "orders", "school", "periods",
                 "reports", "year-change",
-                "export",
+                "export", "leavers", "movement", "study",
             ])
         #expect(
             StaffSections.of([.classTeacher, .subjectTeacher]) == [

@@ -22,6 +22,7 @@ extension World {
         let bookList = UUID.v7()
         let order = UUID.v7()
         let orderLine = UUID.v7()
+        let issued = UUID.v7()
         /// The first of the texts that every installation begins with.
         let text = UUID(uuidString: "00000000-0000-7000-8000-000000000c01") ?? UUID.v7()
 
@@ -35,7 +36,8 @@ extension World {
                     "session": this.session, "text": this.text, "upload": this.upload, "adult": this.world.mother,
                     "parent": this.world.mother, "child": this.world.child, "member": this.world.school,
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
-                    "municipality": this.world.municipality, "offer": this.offer,
+                    "municipality": this.world.municipality, "offer": this.offer, "issued": this.issued,
+                    "pupil": this.world.child,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }
@@ -55,6 +57,14 @@ extension World {
                 insert into order_line (id, school_id, person_id, kind, effective_on, order_id, from_class_id, to_class_id, state)
                 values (\(orderLine), \(world.school), \(world.child), 'otherClass', current_date + 30, \(order), \(world.ownClass),
                     \(world.otherClass), 'ahead')
+                """,
+                """
+                insert into study_certificate (id, school_id, person_id, class_id, year, number, issued_on)
+                values (\(issued), \(world.school), \(world.child), \(world.ownClass), 2026, 1, current_date)
+                """,
+                """
+                insert into study_certificate_request (person_id, school_id, asked_on)
+                values (\(world.child), \(world.school), current_date)
                 """,
                 """
                 insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)

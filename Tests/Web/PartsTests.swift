@@ -122,7 +122,8 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         #expect(
             try addresses(visit(viewer: mother)) == [
                 "home", "diary", "timetable", "results", "absence", "attendance", "meals", "library", "security", "money", "services",
-                "portfolio", "classmates", "navigator", "contracts", "certificate", "announcements", "messages", "appeals", "letters", "family", "profile",
+                "portfolio", "classmates", "family-study", "navigator", "contracts", "certificate",
+                "announcements", "messages", "appeals", "letters", "family", "profile",
             ])
         let pupil = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Маша", isPupil: true)
         #expect(
@@ -144,8 +145,8 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         let school = SchoolRecord(id: .v7(), name: "Школа", zone: .moscow, modules: ["wallet"], contacts: [])
         #expect(
             try Navigation.entries(for: visit(schools: [school], viewer: mother)).map(\.section) == [
-                "home", "diary", "timetable", "results", "absence", "money", "services", "portfolio", "classmates", "navigator",
-                "contracts", "certificate", "announcements", "messages", "appeals", "letters", "family", "profile",
+                "home", "diary", "timetable", "results", "absence", "money", "services", "portfolio", "classmates", "family-study",
+                "navigator", "contracts", "certificate", "announcements", "messages", "appeals", "letters", "family", "profile",
             ])
     }
 

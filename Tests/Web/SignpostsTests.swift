@@ -40,7 +40,7 @@ import Testing
     @Test("A family has its areas on top, their sections below, and «Дневник» in the bar") func family() throws {
         let results = try menu(opening(Self.mother), at: "results")
         #expect(words(results.top) == "Главная, [Учёба], Вход и пропуски, Питание, Финансы, Кружки")
-        #expect(words(results.within) == "Дневник, [Успеваемость], Расписание, Портфолио, Библиотека")
+        #expect(words(results.within) == "Дневник, [Успеваемость], Расписание, Портфолио, Библиотека, Справки")
         #expect(words(results.within.filter { !$0.isWideOnly }) == "Дневник, [Успеваемость], Расписание")
         #expect(results.restOfArea == "/identity/sections#studies" && results.otherSide == nil && !results.isBeyondBar)
         #expect(words(results.bar) == "Главная, [Дневник], Питание, Финансы")

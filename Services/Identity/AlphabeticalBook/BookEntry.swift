@@ -11,6 +11,7 @@ struct BookEntry: Sendable {
     let file: FileNumber
     let personID: UUID
     let name: PersonName
+    let formerNames: [String]
     let gender: Gender
     let birthDate: Day?
     let address: String?
@@ -37,6 +38,7 @@ struct BookEntry: Sendable {
             """
             select b.letter as file_letter, b.number as file_number, b.address, b.is_provisional, p.id, p.surname, p.given_name, p.patronymic,
                 p.gender, p.birth_on, coalesce(not u.ended, false) as is_present, k.grade, k.letter,
+                \(FormerNames.listed(at: [school])) as former_names,
                 coalesce(u.ended and p.surname <> \(ErasedName.surname), false) as may_return,
                 case when s.first_end is not null then s.first_on else coalesce(u.since_on, c.effective_on) end as came_on,
                 co.number as came_number, co.signed_on as came_signed_on, c.elsewhere as came_from,
@@ -66,6 +68,7 @@ struct BookEntry: Sendable {
         ) { row in
             try BookEntry(
                 file: FileNumber(letter: row["file_letter"], number: row["file_number"]), personID: row["id"], name: row.name(),
+                formerNames: row["former_names"],
                 gender: Gender(rawValue: row["gender"]) ?? .female, birthDate: row["birth_on"], address: row["address"],
                 isProvisional: row["is_provisional"], isPresent: row["is_present"], mayReturn: row["may_return"],
                 className: row.optionalClassName(), cameOn: row["came_on"],
@@ -80,7 +83,7 @@ struct BookEntry: Sendable {
         [
             visit.tr("Personal file"), visit.tr("Pupil"), visit.tr("Gender"), visit.tr("Born"), visit.tr("Home address"), visit.tr("Class"),
             visit.tr("Came on"), visit.tr("Order of admission, from where"), visit.tr("Day of leaving"), visit.tr("Order of withdrawal"),
-            visit.tr("Reason, to where"),
+            visit.tr("Reason, to where"), visit.tr("Former names"),
         ]
     }
 
@@ -91,7 +94,7 @@ struct BookEntry: Sendable {
         return [
             text(file.description), text(name.full), text(gender == .female ? visit.tr("fem.") : visit.tr("masc.")), day(birthDate),
             text(address), text(className?.compact), day(cameOn), text(order(cameBy), cameFrom), day(leftOn), text(order(leftBy)),
-            text(reason.map { visit.tr($0.title) }, wentTo),
+            text(reason.map { visit.tr($0.title) }, wentTo), .text(formerNames.joined(separator: ", ")),
         ]
     }
 

@@ -18,6 +18,7 @@ struct BookPage: Page {
         let who: String
         let homeAddress: String?
         let left: String?
+        let formerly: String?
     }
 
     let title: String
@@ -52,7 +53,8 @@ struct BookPage: Page {
                 let address = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": one])
                 return LinkRow.Link(one, address, isCurrent: one == letter)
             })
-        let found = try BookEntry.all(of: school.id, where: text.isEmpty ? "b.letter = \(letter)" : Self.condition(text), in: tx)
+        let meant: SQL = text.isEmpty ? "b.letter = \(letter)" : Self.condition(text, at: school.id)
+        let found = try BookEntry.all(of: school.id, where: meant, in: tx)
         let shown = text.isEmpty ? found : Array(found.prefix(Self.limit))
         if shown.count < found.count {
             count = visit.tr("The first %@. Write more to find fewer.", "\(shown.count)")
@@ -64,7 +66,7 @@ struct BookPage: Page {
                 file: entry.file.description, name: entry.name.full,
                 address: Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, entry.personID),
                 who: [entry.className?.text, entry.birthDate.map(visit.fullDate)].compactMap(\.self).joined(separator: ", "),
-                homeAddress: entry.address, left: entry.absence(visit))
+                homeAddress: entry.address, left: entry.absence(visit), formerly: visit.formerly(entry.formerNames))
         }
         files = [
             .init(
@@ -79,13 +81,12 @@ struct BookPage: Page {
     }
 
     /// Returns the SQL condition that searches by a file number, with or without its letter, or by words of a name.
-    private static func condition(_ text: String) -> SQL {
+    private static func condition(_ text: String, at school: UUID) -> SQL {
         if let file = FileNumber(text, surname: "я") {
             let letters = text.filter(\.isLetter).uppercased()
             return "b.number = \(file.number) and (\(letters.isEmpty) or b.letter in (\(file.letter), \(letters)))"
         }
-        let words = text.foldedWords
-        return "(select bool_and(p.search_name like '%' || word || '%') from unnest(\(words)::text[]) as word)"
+        return FindPeople.words(of: text).isEmpty ? "false" : FormerNames.isCalled(text, at: [school])
     }
 }
 
@@ -114,12 +115,17 @@ struct BookEntryPage: Page {
         back = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": entry.file.letter])
         notice = visit.isAsked(.saved) ? visit.tr("The entry is saved.") : nil
         let facts: [(String, String?)] = [
+            (visit.tr("Former names"), entry.formerNames.isEmpty ? nil : entry.formerNames.joined(separator: ", ")),
             (visit.tr("Gender"), entry.gender == .female ? visit.tr("female") : visit.tr("male")),
             (visit.tr("Born"), entry.birthDate.map(visit.fullDate)), (visit.tr("Class"), entry.className?.text),
             (visit.tr("Came on"), entry.cameOn.map(visit.fullDate)), (visit.tr("State"), entry.absence(visit)),
         ]
         self.facts = facts.compactMap { label, value in value.map { PersonPage.Fact(label: label, value: $0) } }
         var acts = entry.isPresent ? visit.movements(of: id, at: school.id) : []
+        if entry.isPresent {
+            let card: String = Routes.address("/identity/people/{person}", id)
+            acts.insert(.init(title: visit.tr("The pupil's card"), address: card), at: 0)
+        }
         if entry.leftOn != nil {
             acts.append(
                 .init(

@@ -68,15 +68,19 @@ struct LeaversPage: Page {
     }
 
     let title: String
-    let section = "people"
+    let section = "leavers"
+    let tabs: LinkRow?
     let school: String
     let refusal: String?
+    /// Whether the reader keeps the school's people; a head admits a leaver again by an order.
+    var mayTakeBack: Bool = true
     let people: [Person]
     let isEmpty: Bool
     let empty: StateBlock
 
     init(_ visit: Visit, school: (id: UUID, name: String), _ leavers: [Leaver], refusal: String? = nil) {
         title = visit.tr("Have left")
+        tabs = visit.tabs(around: "leavers")
         self.school = school.name
         self.refusal = refusal
         let labels = NameLabels(leavers.map { .init($0.id, $0.name, className: $0.className) })

@@ -35,7 +35,7 @@ struct EntryRoutes: Sendable {
             "/identity/people/{person}/leaving", .managePeople, about: PeopleRoutes.person, inputs: Self.left,
             again: { try await dataPage($0, errors: $1) }
         ) { try await dismiss($0) }
-        book.page("/identity/schools/{school}/leavers", .managePeople, about: school) { try await leaversPage($0) }
+        book.page("/identity/schools/{school}/leavers", .keepOrders, about: school) { try await leaversPage($0) }
         book.post("/identity/schools/{school}/leavers/{person}/return", .managePeople, about: school) { try await takeBack($0) }
         ParentRoutes(cabinet: cabinet).add(to: &book)
     }
@@ -146,7 +146,7 @@ struct EntryRoutes: Sendable {
 
     private func leaversPage(_ visit: Visit, refusal: String? = nil) async throws -> LeaversPage {
         let id = try visit.uuid("school")
-        let found = try await cabinet.database.read { transaction -> (String, [LeaversPage.Leaver])? in
+        let found = try await cabinet.database.read { transaction -> (String, [LeaversPage.Leaver], Bool)? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
             let leavers = try transaction.records(
                 """
@@ -161,10 +161,13 @@ struct EntryRoutes: Sendable {
                     id: row["id"], name: PersonName(surname: row["surname"], given: row["given_name"]), className: row.optionalClassName(),
                     leftAt: row["ended_at"], leftOn: row["left_on"])
             }
-            return (school, leavers)
+            let kept: [UUID] = try SchoolsOf.keeper(visit.viewer.personID, [.curator, .secretary], in: transaction)
+            return (school, leavers, kept.contains(id))
         }
-        guard let (school, leavers) = found else { throw Problem.notFound }
-        return LeaversPage(visit, school: (id, school), leavers, refusal: refusal)
+        guard let (school, leavers, isKeeper) = found else { throw Problem.notFound }
+        var page: LeaversPage = LeaversPage(visit, school: (id, school), leavers, refusal: refusal)
+        page.mayTakeBack = isKeeper
+        return page
     }
 
     private func takeBack(_ visit: Visit) async throws -> Answer {

@@ -175,8 +175,25 @@ struct PersonalRecord: Sendable {
                 .init("t.elsewhere", "From or to where"), .init("t.is_conditional", "With academic debts"), .init("t.state", "State"),
             ], joined: "left join pupil_order o on o.id = t.order_id", order: "t.effective_on", end: .blanked),
         PersonalRecord(
-            table: "pupil_order", about: [], merely: ["made_by"], title: "Orders about pupils", columns: [],
+            table: "pupil_order", about: [], merely: ["made_by", "signer_id"], title: "Orders about pupils", columns: [],
             end: .kept("The number and date of an order name nobody.")),
+        PersonalRecord(
+            table: "former_name", about: ["person_id"], title: "Former names",
+            columns: [
+                .init("t.surname", "Surname"), .init("t.given_name", "Name"), .init("t.patronymic", "Patronymic"),
+                .init("t.changed_at", "Changed"),
+            ], order: "t.changed_at", end: .deleted),
+        PersonalRecord(
+            table: "study_certificate", about: ["person_id"], merely: ["issued_by", "signer_id"],
+            title: "Certificates of study",
+            columns: [
+                .init("t.school_name", "School"), .init(className, "Class"),
+                .init("t.number || '/' || t.year", "Number of the paper"), .init("t.issued_on", "Issued"),
+            ], order: "t.issued_on", end: .kept("The register of certificates keeps its numbers, without a name.")),
+        PersonalRecord(
+            table: "study_certificate_request", about: ["person_id"], title: "Ordered certificates of study",
+            columns: [.init(schoolName, "School"), .init("t.asked_on", "Asked for"), .init("t.ready_on", "Done")],
+            order: "t.asked_on", end: .deleted),
         PersonalRecord(
             table: "book_entry", about: ["person_id"], title: "Alphabetical book",
             columns: [

@@ -126,11 +126,13 @@ struct TransfersPage: Page {
 
     let title: String
     let section = "transfers"
+    let tabs: LinkRow?
     let groups: [Group]
     let empty: StateBlock?
 
     init(_ visit: Visit, _ records: [TransferRecord], mine: Set<UUID>) {
-        title = visit.tr("Arrivals and departures")
+        title = visit.tr("Transfers")
+        tabs = visit.tabs(around: "transfers")
         func row(_ record: TransferRecord) -> Row {
             let card = TransferCard(record, seesMoney: false, decides: mine.contains(record.to.schoolID), visit)
             return Row(

@@ -84,6 +84,16 @@ struct OrderForms: Sendable {
         return Self.saved(order: id, of: orders.schoolID)
     }
 
+    func renewNames(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try await order(visit)
+        let orders = ChangeOrders(
+            schoolID: try visit.uuid("school"), by: visit.viewer.personID, now: visit.now, today: visit.today)
+        try await cabinet.database.transaction { tx in
+            if try StoredOrder(visit, in: tx).isOutdated { try orders.renew(order: id, in: tx) }
+        }
+        return Self.saved(order: id, of: orders.schoolID)
+    }
+
     func cancelOrder(_ visit: Visit) async throws -> Answer {
         let id = try await order(visit)
         let orders = try await Self.orders(visit)

@@ -11,6 +11,7 @@ struct StoredOrder: Sendable {
     let paper: SignedPaper
     let isCancelled: Bool
     let lines: [ListedLine]
+    let head: PaperHead
 
     /// - Throws: `Problem.notFound` for an order of another school.
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
@@ -22,7 +23,11 @@ struct StoredOrder: Sendable {
         guard let (number, day, isCancelled) = found else { throw Problem.notFound }
         (self.id, self.school, paper, self.isCancelled) = (id, school, SignedPaper(number: number, day: day), isCancelled)
         lines = try ListedLine.all(of: school.id, where: "l.order_id = \(id)", in: tx)
+        head = try PaperHead(of: id, table: "pupil_order", in: tx)
     }
+
+    /// Whether a name or the letterhead has changed since the order was written.
+    var isOutdated: Bool { !isCancelled && (head.isOutdated || standing.contains { $0.presentName != nil }) }
 
     /// The lines that are not cancelled; all lines if the whole order is cancelled.
     var standing: [ListedLine] { lines.filter { isCancelled || $0.line.state != .cancelled } }
@@ -90,6 +95,8 @@ struct OrderPage: Page {
     let notice: String?
     let refusal: String?
     let pdf: String
+    /// The form that gives the order today's names and letterhead; nil if it has them.
+    let renewal: String?
     let lines: [LineRow]
     let action: String
     /// Nil for a cancelled order.
@@ -115,6 +122,8 @@ struct OrderPage: Page {
         }
         refusal = form.errors[OrderRefused.ofYearChange.field]
         pdf = Routes.address("/identity/schools/{school}/orders/{order}/order.pdf", school.id, order.id)
+        let renewal: String = Routes.address("/identity/schools/{school}/orders/{order}/names", school.id, order.id)
+        self.renewal = order.isOutdated ? renewal : nil
         lines = order.lines.map { LineRow($0, visit) }
         action = Routes.address("/identity/schools/{school}/orders/{order}", school.id, order.id)
         number = order.isCancelled ? nil : form.field(Self.inputs.number, order.paper.number)

@@ -14,7 +14,17 @@ struct OrderRoutes: Sendable {
         let database = cabinet.database
         let school = RouteSubject.school(parameter: "school")
         let forms = OrderForms(cabinet: cabinet)
-        book.get("/identity/orders", .keepOrders, about: .anySchool) { try await OrderSchoolsPage.answer($0, database) }
+        book.get("/identity/orders", .keepOrders, about: .anySchool) { visit in
+            try await OrderSchoolsPage.answer(visit, database, title: visit.tr("Orders about pupils"), section: "orders") {
+                Routes.address("/identity/schools/{school}/orders", $0)
+            }
+        }
+        book.get("/identity/leavers", .keepOrders, about: .anySchool) { visit in
+            try await OrderSchoolsPage.answer(visit, database, title: visit.tr("Have left"), section: "leavers") {
+                Routes.address("/identity/schools/{school}/leavers", $0)
+            }
+        }
+        WordingForm.add(to: &book, database)
         book.page("/identity/schools/{school}/orders", .keepOrders, about: school, inputs: OrdersPage.year) { visit in
             try await database.read { try OrdersPage(for: visit, in: $0) }
         }
@@ -49,8 +59,10 @@ struct OrderRoutes: Sendable {
             again: { try await cabinet.read(OrderPage.self, $0, $1) }
         ) { try await forms.cancelOrder($0) }
         book.file("/identity/schools/{school}/orders/{order}/order.pdf", .keepOrders, about: school, holding: .names(.order)) { visit in
-            try await database.read { try StoredOrder(visit, in: $0) }.printed(visit).answer(.pdf, visit)
+            let stored: StoredOrder = try await database.read { try StoredOrder(visit, in: $0) }
+            return try await stored.printed(visit).answer(named: visit.orderName(stored.paper), visit)
         }
+        book.post("\(order)/names", .keepOrders, about: school) { try await forms.renewNames($0) }
 
         let line = "/identity/schools/{school}/order-lines/{line}"
         book.page(line, .keepOrders, about: school, inputs: Input.saved) { try await cabinet.read(OrderLinePage.self, $0) }

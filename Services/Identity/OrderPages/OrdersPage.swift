@@ -23,7 +23,9 @@ struct OrdersPage: Page {
     let title: String
     let section = "orders"
     let school: String
+    let tabs: LinkRow?
     let book: String
+    let letterhead: String
     let waiting: ProfileSafety.Link?
     let kinds: [ProfileSafety.Link]
     let years: Pager
@@ -33,6 +35,8 @@ struct OrdersPage: Page {
     init(for visit: Visit, in tx: borrowing Transaction) throws {
         let school = try SchoolOfOrders(visit, in: tx)
         (title, self.school, book) = (visit.tr("Orders about pupils"), school.name, school.book)
+        tabs = visit.tabs(around: "orders")
+        letterhead = school.letterhead
         let count = try tx.first(
             "select count(*) from order_line l join person p on p.id = l.person_id where l.school_id = \(school.id) and \(ListedLine.waiting)",
             as: Int.self)
@@ -67,10 +71,10 @@ struct OrdersPage: Page {
         try tx.records(
             """
             select o.id, o.number, o.signed_on, o.cancelled_at is not null as is_cancelled, array_agg(distinct l.kind) as kinds,
-                count(distinct l.person_id) as pupils, min(p.surname || ' ' || p.given_name) as pupil,
+                count(distinct l.person_id) as pupils, min(n.surname || ' ' || n.given_name) as pupil,
                 bool_or(l.state = 'ahead') as is_ahead, bool_or(l.state = 'lapsed') as has_lapsed
             from pupil_order o join order_line l on l.order_id = o.id and (l.state <> 'cancelled' or o.cancelled_at is not null)
-                join person p on p.id = l.person_id
+                cross join lateral \(FormerNames.name(of: "l.person_id", at: "o.names_at")) n
             where o.school_id = \(school) and o.signed_on between make_date(\(year)::integer, 7, 1) and make_date(\(year + 1)::integer, 6, 30)
             group by o.id order by o.signed_on desc, o.made_at desc
             """
@@ -95,15 +99,18 @@ struct OrderSchoolsPage: Page {
     static let template = "orders/schools"
 
     let title: String
-    let section = "orders"
+    let section: String
+    let tabs: LinkRow?
     let schools: [ProfileSafety.Link]
 
     /// Returns the page of the user's schools, or a redirect if there is only one.
-    static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
+    static func answer(
+        _ visit: Visit, _ database: Database, title: String, section: String, address: (UUID) -> String
+    ) async throws -> Answer {
         let schools = try await database.read { try Directory.schools(of: visit.viewer, .keepOrders, in: $0) }
-            .map { ProfileSafety.Link(title: $0.name, address: Routes.address("/identity/schools/{school}/orders", $0.id)) }
+            .map { ProfileSafety.Link(title: $0.name, address: address($0.id)) }
         if schools.count == 1, let only = schools.first { return .seeOther(only.address) }
-        return .page(OrderSchoolsPage(title: visit.tr("Orders about pupils"), schools: schools))
+        return .page(OrderSchoolsPage(title: title, section: section, tabs: visit.tabs(around: section), schools: schools))
     }
 }
 

@@ -10,37 +10,56 @@ extension StoredOrder {
         let kind: OrderKind
         let day: Day
         let isConditional: Bool
-        let council: SignedPaper?
-
-        init(_ line: OrderLine) { (kind, day, isConditional, council) = (line.kind, line.effectiveOn, line.isConditional, line.council) }
+        let grounds: String
     }
 
-    /// The order to be signed: an item for each kind and day, with a table of its pupils.
-    func printed(_ visit: Visit) -> Paper {
-        var blocks: [Paper.Block] = isCancelled ? [.notice(visit.tr("The order is cancelled."))] : []
-        blocks.append(.heading(visit.tr("I ORDER:")))
-        let groups = Dictionary(grouping: standing) { Item($0.line) }
-        var seen: Set<Item> = []
-        for item in standing.map({ Item($0.line) }) where seen.insert(item).inserted {
-            blocks.append(.text("\(seen.count). " + Self.sentence(item, visit)))
-            if let council = item.council {
-                blocks.append(
-                    .text(visit.tr("Grounds: the council's decision, minutes № %@ of %@.", council.number, visit.fullDate(council.day))))
-            }
-            blocks.append(.table(Self.table(groups[item] ?? [], of: item.kind, visit)))
+    /// The order to be signed: an item for each kind, day and grounds, with a table of its pupils.
+    func printed(_ visit: Visit) -> OfficialPaper {
+        func item(of listed: ListedLine) -> Item {
+            let line: OrderLine = listed.line
+            return Item(
+                kind: line.kind, day: line.effectiveOn, isConditional: line.isConditional,
+                grounds: grounds(of: line, visit))
         }
-        let cancelled = isCancelled ? [] : lines.filter { $0.line.state == .cancelled }
+        var blocks: [OfficialPaper.Block] = isCancelled ? [.heading(visit.tr("The order is cancelled."))] : []
+        blocks += [.paragraph(head.text(.preamble, visit)), .heading(visit.tr("I ORDER:"))]
+        let groups: [Item: [ListedLine]] = Dictionary(grouping: standing, by: item)
+        let items: [Item] = standing.map(item).withoutRepeats
+        for (place, item) in items.enumerated() {
+            blocks += [
+                .paragraph("\(place + 1). " + Self.sentence(item, visit)),
+                .table(Self.table(groups[item] ?? [], of: item.kind, visit)),
+                .paragraph(visit.tr("Grounds: %@", item.grounds.hasSuffix(".") ? item.grounds : item.grounds + ".")),
+            ]
+        }
+        let cancelled: [String] = isCancelled ? [] : lines.filter { $0.line.state == .cancelled }.map(\.name.listed)
         if !cancelled.isEmpty {
-            blocks.append(.notice(visit.tr("Cancelled lines: %@.", cancelled.map(\.name.listed).joined(separator: ", "))))
+            blocks.append(.heading(visit.tr("Cancelled lines: %@.", cancelled.joined(separator: ", "))))
         }
-        let signature = Paper.Signature(visit.tr("Head of the school"), name: school.director?.initials ?? "")
-        return Paper(
-            title: visit.orderName(paper), school: school.name, period: visit.orderSubject(standing.map(\.line.kind)), asOf: visit.today,
-            parts: [.init(blocks: blocks, signatures: [signature])])
+        blocks.append(.paragraph("\(items.count + 1). " + head.text(.control, visit)))
+        return OfficialPaper(
+            letterhead: head.letterhead(visit), kind: visit.tr("ORDER"), date: visit.paperDate(paper.day),
+            number: "№ \(paper.number)", subject: visit.orderSubject(standing.map(\.line.kind)), blocks: blocks,
+            signature: head.signature(visit),
+            ending: .acknowledgement(visit.tr("Acquainted with the order:"), names: ["", ""], blankDate: "«___» __________ 20___"))
+    }
+
+    /// Returns what a line rests on; a blank to fill in by hand where the school's wording would not be true.
+    private func grounds(of line: OrderLine, _ visit: Visit) -> String {
+        if let council = line.council {
+            return visit.tr("the council's decision, minutes № %@ of %@", council.number, visit.paperDate(council.day))
+        }
+        switch (line.kind, line.reason) {
+        case (.enrolment, _): return head.text(.admission, visit)
+        case (.otherClass, _): return head.text(.move, visit)
+        case (.leaving, .familysWish), (.leaving, .familyEducation): return head.text(.leaving, visit)
+        case (.promotion, _), (.repeating, _), (.graduation, _): return visit.tr("the council's decision")
+        case (.leaving, _): return String(repeating: "_", count: 50)
+        }
     }
 
     private static func sentence(_ item: Item, _ visit: Visit) -> String {
-        let day = visit.fullDate(item.day)
+        let day = visit.paperDate(item.day)
         switch item.kind {
         case .enrolment: return visit.tr("Admit to the school as of %@:", day)
         case .leaving: return visit.tr("Withdraw from the school as of %@:", day)

@@ -7,7 +7,10 @@ import Web
 /// An order line with the pupil's name, the class names and the order's number, ready for display.
 struct ListedLine: Sendable {
     let line: OrderLine
+    /// The pupil's name as his order has it; the present one while the line waits for a number.
     let name: PersonName
+    /// The pupil's present name, if that is another.
+    let presentName: PersonName?
     let birthDate: Day?
     let from: ClassName?
     let to: ClassName?
@@ -22,18 +25,24 @@ struct ListedLine: Sendable {
             """
             select l.id, l.school_id, l.person_id, l.kind, l.effective_on, l.from_class_id, l.to_class_id, l.reason, l.elsewhere, l.year,
                 l.council_number, l.council_on, l.is_conditional, l.change_id, l.order_id, l.is_transfer, l.state, l.done_at,
-                p.surname, p.given_name, p.patronymic, p.birth_on, f.grade as from_grade, f.letter as from_letter, t.grade, t.letter,
+                n.surname, n.given_name, n.patronymic, p.surname as present_surname, p.given_name as present_given,
+                p.patronymic as present_patronymic, p.birth_on, f.grade as from_grade, f.letter as from_letter, t.grade, t.letter,
                 o.number, o.signed_on, b.letter || '-' || b.number as file_number
             from order_line l join person p on p.id = l.person_id
                 left join class f on f.id = l.from_class_id left join class t on t.id = l.to_class_id
                 left join pupil_order o on o.id = l.order_id
+                cross join lateral \(FormerNames.name(of: "p.id", at: "o.names_at")) n
                 left join book_entry b on b.person_id = l.person_id and b.school_id = l.school_id
             where l.school_id = \(school) and \(condition)
-            order by l.effective_on, \(SQL.nameOrder(of: "p")), l.done_at, l.id
+            order by l.effective_on, \(SQL.nameOrder(of: "n")), l.done_at, l.id
             """
         ) { row in
-            try ListedLine(
-                line: OrderLine(row: row), name: row.name(), birthDate: row["birth_on"],
+            let name: PersonName = try row.name()
+            let present: PersonName = try PersonName(
+                surname: row["present_surname"], given: row["present_given"], patronymic: row["present_patronymic"])
+            return try ListedLine(
+                line: OrderLine(row: row), name: name, presentName: present == name ? nil : present,
+                birthDate: row["birth_on"],
                 from: row.optionalClassName("from_grade", "from_letter"), to: row.optionalClassName(),
                 order: SignedPaper(row["number"], on: row["signed_on"]), fileNumber: row["file_number"])
         }
@@ -69,6 +78,7 @@ struct LineRow: Encodable, Sendable {
         let details: [String?] = [
             line.isConditional ? visit.tr("with academic debts") : nil, line.reason.map { visit.tr($0.title) }, line.elsewhere,
             namesOrder ? listed.order.map(visit.orderName) : nil,
+            namesOrder ? nil : listed.presentName.map { visit.tr("now %@", $0.full) },
         ]
         let known = details.compactMap(\.self)
         detail = known.isEmpty ? nil : known.joined(separator: " · ")
@@ -90,6 +100,11 @@ extension Visit {
 
     /// «Приказ № 114-у от 12 октября 2026».
     func orderName(_ paper: SignedPaper) -> String { tr("Order № %@ of %@", paper.number, fullDate(paper.day)) }
+
+    /// «ранее: Ветрова Анна Игоревна»; nil without former names.
+    func formerly(_ names: [String]) -> String? {
+        names.isEmpty ? nil : tr("formerly: %@", names.joined(separator: ", "))
+    }
 
     /// What an order with lines of these kinds is about.
     func orderSubject(_ kinds: [OrderKind]) -> String {
@@ -127,5 +142,6 @@ struct SchoolOfOrders: Sendable {
     }
 
     var orders: String { Routes.address("/identity/schools/{school}/orders", id) }
+    var letterhead: String { Routes.address("/identity/schools/{school}/letterhead", id) }
     var book: String { Routes.address("/identity/schools/{school}/alphabetical-book", id) }
 }

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// People of the schools somebody looks after, by a piece of their name, their class, login or roster number.
+/// People of the schools somebody looks after, by a piece of their present or former name, their class, login or roster number.
 ///
 /// «е» finds «ё» and the other way round; a word that reads as a class («7Б») narrows to its pupils.
 struct FindPeople: Sendable {
@@ -22,6 +22,7 @@ struct FindPeople: Sendable {
         /// The children of a guardian at these schools, «Ветрова Анна, 7 «Б»».
         let children: [String]
         let login: String?
+        var formerNames: [String] = []
     }
 
     func run(in transaction: borrowing Transaction) throws -> [Found] {
@@ -29,7 +30,6 @@ struct FindPeople: Sendable {
         let words = Self.words(of: text)
         guard !words.isEmpty else { return [] }
         let className = ClassName(text.trimmed)
-        let patterns = words.map { "%\(Self.literal($0))%" }
         return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.kind, \(ListNumbers.number(at: schools)) as roster_number, k.grade, k.letter,
@@ -41,7 +41,7 @@ struct FindPeople: Sendable {
                           from guardianship g join person c on c.id = g.child_id
                               left join pupil cu on cu.person_id = c.id left join class ck on ck.id = cu.class_id
                           where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}') as children,
-                (select name from login where person_id = p.id) as login
+                (select name from login where person_id = p.id) as login, \(FormerNames.listed(at: schools)) as former_names
             from (
                 select * from person p
                 where p.id = any(\(SchoolsOf.people(at: schools))) and not p.ended
@@ -49,7 +49,7 @@ struct FindPeople: Sendable {
                             select from pupil u join class k on k.id = u.class_id
                             where u.person_id = p.id and k.grade = \(className?.grade ?? 0) and \(className?.letter ?? "") in (k.letter, '')
                             offset 0))
-                    or p.search_name like all (\(patterns)::text[])
+                    or \(FormerNames.isCalled(text, at: schools))
                     or p.id = (select person_id from login where name_key = \(key))
                     or p.id = any(array(
                         select person_id from list_number where school_id = any(\(schools)) and lower(number collate "und-x-icu") = \(key))))
@@ -61,7 +61,8 @@ struct FindPeople: Sendable {
         ) { row in
             try Found(
                 id: row["id"], name: row.name(), kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, rosterNumber: row["roster_number"],
-                className: row.optionalClassName(), roles: row.roles(), children: row["children"], login: row["login"])
+                className: row.optionalClassName(), roles: row.roles(), children: row["children"], login: row["login"],
+                formerNames: row["former_names"])
         }
     }
 
@@ -103,6 +104,7 @@ struct PersonCard: Sendable, Equatable {
     let login: String?
     let mustChange: Bool
     let lastSeenAt: Date?
+    var formerNames: [String] = []
 
     /// - Parameter schools: those of whoever reads it: children who learn elsewhere are not among the relatives.
     ///   When some are given, roles at other schools are left out too.
@@ -135,7 +137,8 @@ struct PersonCard: Sendable, Equatable {
                 coalesce(s.name, (select min(x.name) from role_held r join school x on x.id = r.school_id
                     where r.person_id = p.id and not r.ended and (\(schools.isEmpty) or x.id = any(\(schools))))) as school_name,
                 u.account_number, u.pupil_code, l.name as login, coalesce(l.must_change, false) as must_change,
-                (select max(x.last_seen_at) from session x where x.person_id = p.id) as last_seen_at, k.grade, k.letter
+                (select max(x.last_seen_at) from session x where x.person_id = p.id) as last_seen_at, k.grade, k.letter,
+                \(FormerNames.listed(at: schools)) as former_names
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             left join school s on s.id = u.school_id left join login l on l.person_id = p.id
             where p.id = \(id)
@@ -146,7 +149,8 @@ struct PersonCard: Sendable, Equatable {
                 birthDate: row["birth_on"], classID: row["class_id"], className: row.optionalClassName(), since: row["since_on"],
                 schoolName: row["school_name"],
                 accountNumber: row["account_number"], pupilCode: row["pupil_code"], roles: roles.compactMap(Role.init(rawValue:)),
-                relatives: relatives, login: row["login"], mustChange: row["must_change"], lastSeenAt: row["last_seen_at"])
+                relatives: relatives, login: row["login"], mustChange: row["must_change"], lastSeenAt: row["last_seen_at"],
+                formerNames: row["former_names"])
         }
     }
 }

@@ -13,6 +13,7 @@ struct PeoplePage: Page {
         let what: String
         let detail: String?
         let login: String?
+        let formerly: String?
     }
 
     /// A school whose people the reader keeps, with the pages on which he does.
@@ -61,7 +62,7 @@ struct PeoplePage: Page {
                 id: person.id, name: labels.fullName(of: person.id, person.name),
                 what: visit.what(person.kind, className: person.className, roles: person.roles),
                 detail: person.children.isEmpty ? nil : visit.tr("Children: %@", person.children.joined(separator: "; ")),
-                login: person.login)
+                login: person.login, formerly: visit.formerly(person.formerNames))
         }
     }
 }
@@ -86,7 +87,9 @@ struct PersonPage: Page {
     }
 
     let title: String
-    let section = "people"
+    let section: String
+    /// Whether the reader keeps the person's data and access. A head only reads a pupil's card.
+    let isKept: Bool
     let id: UUID
     let name: String
     let what: String
@@ -107,20 +110,24 @@ struct PersonPage: Page {
     let hasLinks: Bool
 
     init(
-        _ visit: Visit, _ card: PersonCard, _ safety: PersonSafety, mayPassword: Bool, refusal: String? = nil, hasPortal: Bool = false
+        _ visit: Visit, _ card: PersonCard, _ safety: PersonSafety, mayPassword: Bool, refusal: String? = nil, hasPortal: Bool = false,
+        isKept: Bool = true
     ) {
-        self.safety = PersonSafetyPart(visit, card.id, safety, mayHelp: mayPassword)
+        self.isKept = isKept
+        section = isKept ? "people" : "orders"
+        self.safety = PersonSafetyPart(visit, card.id, safety, mayHelp: mayPassword, showsAccess: isKept)
         title = card.name.full
         id = card.id
         name = card.name.full
         what = visit.what(card.kind, className: card.className, roles: card.roles)
         let facts: [(String, String?)] = [
             (visit.tr("School"), safety.roles.isEmpty ? card.schoolName : nil),
+            (visit.tr("Former names"), card.formerNames.isEmpty ? nil : card.formerNames.joined(separator: ", ")),
             (visit.tr("Number in the lists"), card.rosterNumber),
             (visit.tr("Born"), card.birthDate.map { visit.format.date($0, thisYear: 0) }),
             (visit.tr("In the class since"), card.since.map { visit.format.date($0, thisYear: 0) }),
-            (visit.tr("Account number"), card.accountNumber.map(AccountNumber.spaced)),
-            (visit.tr("Pupil code"), card.pupilCode),
+            (visit.tr("Account number"), isKept ? card.accountNumber.map(AccountNumber.spaced) : nil),
+            (visit.tr("Pupil code"), isKept ? card.pupilCode : nil),
         ]
         self.facts = facts.compactMap { label, value in value.map { Fact(label: label, value: $0) } }
         let items = card.relatives.map { relative in
@@ -130,9 +137,9 @@ struct PersonPage: Page {
                 what: [card.kind == .pupil ? relative.relation : nil, relative.className?.description, registered].compactMap(\.self).joined(separator: ", "))
         }
         relatives = items.isEmpty ? nil : Relatives(items: items)
-        login = card.login
-        lastSeen = card.lastSeenAt.map { visit.tr("last seen %@", visit.format.moment($0, now: visit.now)) }
-        mustChange = card.mustChange
+        login = isKept ? card.login : nil
+        lastSeen = isKept ? card.lastSeenAt.map { visit.tr("last seen %@", visit.format.moment($0, now: visit.now)) } : nil
+        mustChange = isKept && card.mustChange
         canSetPassword = mayPassword && card.login != nil
         self.refusal = refusal ?? (card.login == nil ? visit.tr("Has not registered yet: an invitation is needed.") : nil)
         let isPupil = card.kind == .pupil
@@ -147,8 +154,12 @@ struct PersonPage: Page {
             (visit.tr("SNILS for Gosuslugi"), hasPortal ? Routes.address("/identity/people/{person}/snils", card.id) : nil),
             (visit.tr("Log of changes"), safety.mayAppoint ? Routes.address("/identity/audit", query: ["person": card.id]) : nil),
         ]
-        parents = isPupil ? Routes.address("/identity/people/{person}/parents", card.id) : nil
-        links = places.compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
+        let ofHeads: [(String, String?)] = [
+            (visit.tr("Progress"), Routes.address("/journal/children/{child}/results", card.id)),
+            (visit.tr("Parents' telephones"), card.classID.map { Routes.address("/identity/classes/{class}/list", $0) }),
+        ]
+        parents = isPupil && isKept ? Routes.address("/identity/people/{person}/parents", card.id) : nil
+        links = (isKept ? places : ofHeads).compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
         hasLinks = !links.isEmpty
     }
 }

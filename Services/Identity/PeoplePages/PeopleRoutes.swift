@@ -23,6 +23,17 @@ struct PeopleRoutes: Sendable {
         return isPupil == true ? .child(id) : .school(school)
     }
 
+    /// The same, and for a head a pupil of his school.
+    private static let card: RouteSubject = .resolved { visit, transaction in
+        let id: UUID = try visit.uuid("person")
+        let viewer: UUID = visit.viewer.personID
+        let isPupil = try transaction.first(
+            "select exists (select from pupil where person_id = \(id) and not ended)", as: Bool.self)
+        if isPupil == true { return .child(id) }
+        let mine: [UUID] = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
+        return try SchoolsOf.person(id, in: transaction).first(where: mine.contains).map { .school($0) }
+    }
+
     func add(to book: inout RouteBook) {
         book.page("/identity/people", .managePeople, about: .anySchool) { visit in
             let text = visit.query(Self.search) ?? ""
@@ -52,7 +63,7 @@ struct PeopleRoutes: Sendable {
                     mayConnect: mayConnect, hasMergings: hasMergings == true)
             }
         }
-        book.page("/identity/people/{person}", .managePeople, about: Self.person) { visit in
+        book.page("/identity/people/{person}", .keepOrders, about: Self.card) { visit in
             try await page(visit)
         }
         book.post("/identity/people/{person}/password", .managePeople, about: Self.person) { visit in
@@ -92,9 +103,22 @@ struct PeopleRoutes: Sendable {
         }
     }
 
+    /// Returns a pupil's card to read; nil for an adult, and where the reader keeps the pupil's school.
+    private static func cardForHead(of id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> PersonPage? {
+        let viewer: UUID = visit.viewer.personID
+        let own: UUID? = try tx.first("select school_id from pupil where person_id = \(id) and not ended", as: UUID.self)
+        guard let own, try !SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx).contains(own) else { return nil }
+        guard let card = try PersonCard.read(id, at: [own], in: tx) else { throw Problem.notFound }
+        let safety: PersonSafety = try PersonSafety.read(id, for: viewer, in: tx)
+        var page: PersonPage = PersonPage(visit, card, safety, mayPassword: false, isKept: false)
+        page.orders = try PupilOrders(of: id, at: [own], visit, in: tx)
+        return page
+    }
+
     func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
         let id = try visit.uuid("person")
         let viewer = visit.viewer.personID
+        if let card = try await cabinet.database.read({ try Self.cardForHead(of: id, visit, in: $0) }) { return card }
         let found = try await cabinet.database.read { transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?)? in
             let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
             guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }

@@ -45,18 +45,19 @@ struct PersonSafetyPart: Encodable, Sendable {
     let consents: [Consent]
     let deletion: String?
 
-    init(_ visit: Visit, _ id: UUID, _ safety: PersonSafety, mayHelp: Bool) {
+    init(_ visit: Visit, _ id: UUID, _ safety: PersonSafety, mayHelp: Bool, showsAccess: Bool = true) {
         var names: [String] = []
         for role in safety.roles where !names.contains(role.schoolName) { names.append(role.schoolName) }
         places = names.map { name in
             Place(school: name, roles: safety.roles.filter { $0.schoolName == name }.map { visit.role($0) }.joined(separator: "; "))
         }
-        factor = safety.factor.isOn
+        let state: String? = safety.factor.isOn
             ? visit.tr("The second step is switched on.") : safety.factor.isRequired ? visit.tr("The second step is required and not set up yet.") : nil
+        factor = showsAccess ? state : nil
         endFactor = safety.factor.isOn && mayHelp ? Routes.address("/identity/people/{person}/second-factor/end", id) : nil
         endGuesses = mayHelp ? Routes.address("/identity/people/{person}/guesses/end", id) : nil
         consents = safety.consents.map { Consent(purpose: visit.tr($0.purpose.text), state: visit.tr($0.state.text)) }
-        deletion = safety.deletionDue.map {
+        deletion = (showsAccess ? safety.deletionDue : nil).map {
             visit.tr("Asked to be deleted; due %@.", visit.format.date(visit.zone.day(of: $0), thisYear: visit.today.year))
         }
     }

@@ -9,6 +9,11 @@ extension Visit {
         Routes.address("/identity/schools/{school}/orders/new", school, query: ["kind": kind.rawValue, "pupil": pupil])
     }
 
+    /// Returns the URL of the form that issues a pupil's certificate of study and answers with its PDF.
+    func newCertificate(for pupil: UUID, at school: UUID) -> String {
+        Routes.address("/identity/schools/{school}/pupils/{pupil}/study-certificates", school, pupil)
+    }
+
     /// Returns the links that move a pupil to another class or withdraw the pupil from the school.
     func movements(of pupil: UUID, at school: UUID) -> [ProfileSafety.Link] {
         [
@@ -23,6 +28,7 @@ struct PupilOrders: Encodable, Sendable {
     let acts: [ProfileSafety.Link]
     let lines: [LineRow]
     let entry: ProfileSafety.Link?
+    let certificate: String
 
     /// Nil for somebody who is no pupil of these schools.
     init?(of pupil: UUID, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -33,6 +39,7 @@ struct PupilOrders: Encodable, Sendable {
             """, as: UUID.self, String?.self)
         guard let (school, file) = found else { return nil }
         acts = visit.movements(of: pupil, at: school)
+        certificate = visit.newCertificate(for: pupil, at: school)
         let open: SQL = "l.person_id = \(pupil) and (l.state = 'ahead' or \(ListedLine.waiting))"
         lines = try ListedLine.all(of: school, where: open, in: tx).map { LineRow($0, visit, namesOrder: true) }
         let address = Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school, pupil)

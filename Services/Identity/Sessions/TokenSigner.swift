@@ -64,6 +64,7 @@ enum StaffSections {
         ("settlement", .topUpAtDesk), ("desk-visitors", .watchGate), ("by-hand", .watchGate), ("wardrobe", .watchGate),
         ("year-change", .changeYear),
         ("export", .exportSchool),
+        ("leavers", .keepOrders), ("movement", .keepOrders), ("study", .keepOrders),
     ]
     private static let ofRegisters: [(section: String, permission: Permission)] = [
         ("certificate-desk", .keepCertificates), ("certificate-money", .seeCertificateMoney), ("certificate-terms", .setCertificateTerms),
@@ -93,7 +94,7 @@ enum StaffSections {
         case "visitors": person.hasGuard
         case "my-books": person.hasLibrarian
         case "year-change", "orders", "transfers", "arrivals", "consents", "substitutions", "periods", "roll-call",
-            "early-leave", "class-meals", "class-services":
+            "early-leave", "class-meals", "class-services", "leavers", "movement", "study":
             person.hasClasses
         default: true
         }

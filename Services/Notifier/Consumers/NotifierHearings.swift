@@ -40,6 +40,7 @@ enum NotifierHearings {
                 try WhenMealIsNotPaid.remember(received, in: tx)
             },
             .each(PupilChangedMeal.self) { heard, tx, _ in try WhenPupilChangesMeal.react(to: heard, in: tx) },
+            told(StudyCertificateReady.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(ComplaintAnswered.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(GradebookReminderChanged.self) { received, tx, _ in try WhenTeacherIsReminded.remember(received, in: tx) },
             .batch(ControlWorkRequestChanged.self) { received, tx, _ in try WhenControlWorkIsAsked.remember(received, in: tx) },

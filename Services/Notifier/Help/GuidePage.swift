@@ -21,7 +21,7 @@ enum Guide: CaseIterable, Sendable {
     func title(for visit: Visit) -> String {
         switch self {
         case .yearChange: visit.tr("The change of year, step by step")
-        case .orders: visit.tr("Orders and the alphabetical book")
+        case .orders: visit.tr("Orders, certificates and the alphabetical book")
         case .mealMonth: visit.tr("A month of meals, from rates to payment")
         case .certificates: visit.tr("Certificates: the register and the money")
         case .archive: visit.tr("Keeping the archive of journals")

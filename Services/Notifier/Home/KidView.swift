@@ -262,6 +262,7 @@ extension HomePage {
             WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
             + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
+            + WaitsForReader.studyCertificates(read.waiting, of: zip(days, kids), words)
         let failed: [WaitsForReader] = WaitsForReader.failedPeriods(
             read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
         let waits =

@@ -95,6 +95,23 @@ extension WaitsForReader {
         return lines
     }
 
+    /// Returns a line for each child whose certificate of study became ready within the last week.
+    static func studyCertificates(
+        _ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words
+    ) -> [WaitsForReader] {
+        children.compactMap { day, kid in
+            let isReady: Bool = waiting.contains {
+                $0.childID == day.child.id && $0.facts == .studyCertificateReady && day.sharing.shows($0)
+            }
+            guard isReady, day.isToday else { return nil }
+            let headline: String = words.tr("the certificate of study is ready")
+            let detail: String = words.tr("collect it from the secretary")
+            return WaitsForReader(
+                text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Certificates of study"),
+                address: "/identity/family/study-certificates", child: kid.named, headline: headline, detail: detail)
+        }
+    }
+
     /// Returns lines for contracts that await the family: a price split to accept, a prolongation to refuse (CE-7,
     /// SE-17).
     static func contracts(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {

@@ -45,6 +45,8 @@ extension Notice {
 
         /// A step of a move to another class or school.
         case transfer(TransferState, destination: String, firstDay: Day?)
+        /// A certificate of study that the family ordered can be collected.
+        case studyCertificateReady
         case loanReminder(LoanReminder, title: String, dueOn: Day)
         /// The state of a pupil's sign-up for a course; an offered place waits for his answer until `answerBy`.
         case course(CourseState, title: String, answerBy: Date?)
@@ -75,7 +77,7 @@ extension Notice {
             case .movement, .recount: .movement
             case .lowBalance: .lowBalance
             case .service, .documentEnds, .mealChangedByPupil: .service
-            case .transfer: .transfer
+            case .transfer, .studyCertificateReady: .transfer
             case .loanReminder: .loan
             case .course: .course
             case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: .enrolment

@@ -168,7 +168,7 @@ struct Notice: Sendable, Equatable {
             \(theirs) and day between \(since) and \(day - 1) and \(StoredFacts.isEndingDocument)
             union all
             \(theirs) and day between \(day - 6) and \(day - 1)
-                and (kind = 'termRisk' or kind = 'mark' and \(StoredFacts.lessonNumber) is null)
+                and (kind in ('termRisk', 'transfer') or kind = 'mark' and \(StoredFacts.lessonNumber) is null)
             \(looksBack ? earlier : "")
             order by happened_at desc, id
             """, in: transaction
@@ -179,7 +179,7 @@ struct Notice: Sendable, Equatable {
         }
         let waiting = all.reversed().filter { notice in
             switch notice.facts {
-            case .certificate(.splitWaits): true
+            case .certificate(.splitWaits), .studyCertificateReady: true
             case .enrolment(.prolonged, _, let until?): until >= day
             case .documentEnds(_, let lastDay): lastDay >= day
             case .termRisk(let risk): risk.lastDay >= day

@@ -105,6 +105,7 @@ struct StoredFacts: Codable, Sendable {
             store(news)
         case .documentEnds(let title, let lastDay): (category, until) = (title, lastDay)
         case .transfer(let state, let destination, let firstDay): (value, place, movedOn) = (state.rawValue, destination, firstDay)
+        case .studyCertificateReady: value = "studyCertificate"
         case .loanReminder(let reminder, let title, let dueOn): (value, text, until) = (reminder.rawValue, title, dueOn)
         case .course(let state, let title, let answerBy): (value, text, self.answerBy) = (state.rawValue, title, answerBy)
         case .enrolment(let state, let programme, let objectionUntil): (value, text, until) = (state.rawValue, programme, objectionUntil)
@@ -204,6 +205,7 @@ struct StoredFacts: Codable, Sendable {
                 meal: required(meal), day: required(until), isStanding: required(isStanding),
                 isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
+        case .transfer where value == "studyCertificate": .studyCertificateReady
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)
         case .loan: try .loanReminder(state(), title: required(text), dueOn: required(until))
         case .course: try .course(state(), title: required(text), answerBy: answerBy)

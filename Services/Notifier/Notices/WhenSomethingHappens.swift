@@ -126,6 +126,13 @@ enum WhenSomethingHappens {
             facts: .documentEnds(category: ending.title, lastDay: ending.lastDay), version: version)
     }
 
+    static func notice(of ready: StudyCertificateReady, version: Int64) -> Notice {
+        Notice(
+            id: .derived(from: ready.certificateID, "notice"), childID: ready.personID, schoolID: ready.schoolID,
+            day: ready.day, at: ready.at, audience: .guardians, topic: .diary, facts: .studyCertificateReady,
+            version: version)
+    }
+
     /// The notice of a sale that was paid.
     static func purchase(of sale: UUID) -> UUID { .derived(from: sale, "notice") }
 

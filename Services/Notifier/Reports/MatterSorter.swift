@@ -91,6 +91,7 @@ struct MatterSorter {
         case .unusualDay: return .calendar
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen
+        case .studyCertificateReady: return .answer
         case .loanReminder(.overdue, _, _), .course(.offered, _, _), .certificate(.splitWaits): return .answer
         case .documentEnds(_, let until), .prolongationReminder(_, let until), .enrolment(.prolonged, _, let until?):
             return until >= today ? .answer : .other
@@ -121,6 +122,7 @@ struct MatterSorter {
         case .unusualDay(let unusual): return words.headline(unusual)
         case .complaintAnswer: return words.tr("the canteen has answered")
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
+        case .studyCertificateReady: return words.tr("the certificate of study is ready")
         case .documentEnds: return words.tr("the document for free meals ends")
         case .certificate(.splitWaits): return words.tr("the contract waits for your yes")
         default:

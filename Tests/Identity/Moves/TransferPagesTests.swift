@@ -72,7 +72,7 @@ import Web
             let receiver = try await browser(client, "gornaya")
             let inbox = try await receiver.get("/identity/transfers")
             #expect(inbox.body.contains("Ждут вашего решения") && inbox.body.contains("/identity/transfers/\(id.text)"))
-            #expect(inbox.body.contains("aria-current=\"page\">Прибывшие и выбывшие"))
+            #expect(inbox.body.contains("aria-current=\"page\">Движение учащихся"))
             let one = try await receiver.get("/identity/transfers/\(id.text)")
             for text in ["2 карты", "можно переводить", "ещё нет ответа", "Принять", "Причина отказа"] { #expect(one.body.contains(text), "\(text)") }
             let mute = try await receiver.post("/identity/transfers/\(id.text)/refusal", ["reason": ""])

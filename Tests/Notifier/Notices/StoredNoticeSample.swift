@@ -118,6 +118,7 @@ struct StoredNoticeSample: Sendable {
     ]
 
     private static let ofPlaces: [Self] = [
+        Self("transfer", #"{"value": "studyCertificate"}"#, .studyCertificateReady),
         Self("transfer", #"{"place": "7 «А»", "value": "asked"}"#, .transfer(.asked, destination: "7 «А»", firstDay: nil)),
         Self(
             "transfer", #"{"place": "7 «А»", "value": "confirmed", "movedOn": "2026-12-26"}"#,

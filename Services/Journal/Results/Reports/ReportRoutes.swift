@@ -29,6 +29,7 @@ package struct ReportRoutes {
         add("/journal/reports/own", .own, .enterLessons, about: .anySchool, to: &book)
         addOwnPages(to: &book)
         addCopies(to: &book)
+        MovementPage.add(to: &book, database)
     }
 
     /// Adds the routes of the class teacher's and the subject teacher's reports, whose JSON has extra fields.

@@ -96,9 +96,10 @@ struct MoveTables {
             })
     }
 
-    /// Returns the pupil's name cell; for a head it links to the leaving papers if the pupil has left the school.
+    /// Returns the pupil's name cell; for whoever keeps orders it links to the papers of one who has left the school.
     private func name(of move: PupilMovement.Move) -> ReportCell {
-        let hasLeft = scope.isHead && !move.isArrival && move.other?.schoolID != scope.school.id
+        let keepsOrders: Bool = scope.isHead || [.school, .parallel].contains(scope.level.kind)
+        let hasLeft = keepsOrders && !move.isArrival && move.other?.schoolID != scope.school.id
         return ReportCell.pupil(move.personID)
             .opening(hasLeft ? Routes.address("/journal/schools/{school}/leavers/{pupil}", scope.school.id, move.personID) : nil)
     }

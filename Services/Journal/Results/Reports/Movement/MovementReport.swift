@@ -39,6 +39,11 @@ package struct MovementReport: SchoolReport {
     package static func title(_ visit: Visit) -> String { visit.tr("Movement of pupils") }
     package static func purpose(_ visit: Visit) -> String { visit.tr("Who arrived and who left, from where and to where") }
 
+    package static func page(at address: ReportAddress) -> String? {
+        guard [.school, .parallel].contains(address.level.kind) else { return nil }
+        return Routes.address("/journal/schools/{school}/movement", address.school, query: address.query(nil))
+    }
+
     package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let report = MovementReport(scope: scope, visit: visit, movement: scope.movement(scope.commonDays))
         guard let list = scope.filter.list else { return try report.overview(in: tx) }
