@@ -15,7 +15,7 @@ extension StoredOrder {
 
     /// The order to be signed: an item for each kind, day and grounds, with a table of its pupils.
     func printed(_ visit: Visit) -> OfficialPaper {
-        func item(of listed: ListedLine) -> Item {
+        func key(of listed: ListedLine) -> Item {
             let line: OrderLine = listed.line
             return Item(
                 kind: line.kind, day: line.effectiveOn, isConditional: line.isConditional,
@@ -23,8 +23,9 @@ extension StoredOrder {
         }
         var blocks: [OfficialPaper.Block] = isCancelled ? [.heading(visit.tr("The order is cancelled."))] : []
         blocks += [.paragraph(head.text(.preamble, visit)), .heading(visit.tr("I ORDER:"))]
-        let groups: [Item: [ListedLine]] = Dictionary(grouping: standing, by: item)
-        let items: [Item] = standing.map(item).withoutRepeats
+        let groups: [Item: [ListedLine]] = Dictionary(grouping: standing, by: key)
+        var seen: Set<Item> = []
+        let items: [Item] = standing.map(key).filter { seen.insert($0).inserted }
         for (place, item) in items.enumerated() {
             blocks += [
                 .paragraph("\(place + 1). " + Self.sentence(item, visit)),

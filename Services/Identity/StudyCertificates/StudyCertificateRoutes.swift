@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import HTTPTypes
+import Kernel
 import Messaging
 import Paper
 import Postgres

@@ -156,6 +156,27 @@ import Web
         }
     }
 
+    @Test("MV-7: the secretary reads the school's movement and its files, and is led to no other report")
+    func movementOfOffice() async throws {
+        try await reported.open()
+        _ = try await transferMasha()
+        let secretary: UUID = .v7()
+        let role = RoleHeld(schoolID: school.school, role: .secretary, classID: nil)
+        try await school.database.transaction { tx in
+            _ = try Directory.apply([Told(RightsChanged(personID: secretary, version: 1, roles: [role], children: []))], in: tx)
+        }
+        try await school.serve { [self] client in
+            let reader = try await school.reader(secretary, client)
+            let path: String = "/journal/schools/\(school.school.text)/movement"
+            #expect(try await reader.get("/journal/movement").location == path)
+            let page: String = try await reader.get(path).body
+            #expect(page.contains("Тверь, лицей") && page.contains("/leavers/\(school.masha.text)"))
+            #expect(page.contains(path + ".pdf") && !page.contains("/\(school.school.text)/reports"))
+            #expect(try await reader.get(path + ".xlsx").status == .ok)
+            #expect(try await reader.get(reported.ofSchool + "/view?kind=summary").status == .notFound)
+        }
+    }
+
     @Test("MV-7, AR-4: reports and the book name a leaver's order and where she went") func reports() async throws {
         try await reported.open()
         _ = try await transferMasha()
