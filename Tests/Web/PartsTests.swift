@@ -145,8 +145,10 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         let school = SchoolRecord(id: .v7(), name: "Школа", zone: .moscow, modules: ["wallet"], contacts: [])
         #expect(
             try Navigation.entries(for: visit(schools: [school], viewer: mother)).map(\.section) == [
-                "home", "diary", "timetable", "results", "absence", "money", "services", "portfolio", "classmates", "family-study",
-                "navigator", "contracts", "certificate", "announcements", "messages", "appeals", "letters", "family", "profile",
+                "home", "diary", "timetable", "results", "absence", "money", "services", "portfolio",
+                "classmates", "family-study",
+                "navigator", "contracts", "certificate", "announcements", "messages",
+                "appeals", "letters", "family", "profile",
             ])
     }
 

@@ -175,7 +175,8 @@ struct PersonalRecord: Sendable {
                 .init("t.elsewhere", "From or to where"), .init("t.is_conditional", "With academic debts"), .init("t.state", "State"),
             ], joined: "left join pupil_order o on o.id = t.order_id", order: "t.effective_on", end: .blanked),
         PersonalRecord(
-            table: "pupil_order", about: [], merely: ["made_by", "signer_id"], title: "Orders about pupils", columns: [],
+            table: "pupil_order", about: [], merely: ["made_by", "signer_id"],
+            title: "Orders about pupils", columns: [],
             end: .kept("The number and date of an order name nobody.")),
         PersonalRecord(
             table: "former_name", about: ["person_id"], title: "Former names",

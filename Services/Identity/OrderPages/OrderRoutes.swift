@@ -15,7 +15,9 @@ struct OrderRoutes: Sendable {
         let school = RouteSubject.school(parameter: "school")
         let forms = OrderForms(cabinet: cabinet)
         book.get("/identity/orders", .keepOrders, about: .anySchool) { visit in
-            try await OrderSchoolsPage.answer(visit, database, title: visit.tr("Orders about pupils"), section: "orders") {
+            try await OrderSchoolsPage.answer(
+                visit, database, title: visit.tr("Orders about pupils"), section: "orders"
+            ) {
                 Routes.address("/identity/schools/{school}/orders", $0)
             }
         }

@@ -110,7 +110,8 @@ struct OrderSchoolsPage: Page {
         let schools = try await database.read { try Directory.schools(of: visit.viewer, .keepOrders, in: $0) }
             .map { ProfileSafety.Link(title: $0.name, address: address($0.id)) }
         if schools.count == 1, let only = schools.first { return .seeOther(only.address) }
-        return .page(OrderSchoolsPage(title: title, section: section, tabs: visit.tabs(around: section), schools: schools))
+        return .page(
+            OrderSchoolsPage(title: title, section: section, tabs: visit.tabs(around: section), schools: schools))
     }
 }
 

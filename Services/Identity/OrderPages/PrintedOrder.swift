@@ -42,7 +42,8 @@ extension StoredOrder {
             letterhead: head.letterhead(visit), kind: visit.tr("ORDER"), date: visit.paperDate(paper.day),
             number: "№ \(paper.number)", subject: visit.orderSubject(standing.map(\.line.kind)), blocks: blocks,
             signature: head.signature(visit),
-            ending: .acknowledgement(visit.tr("Acquainted with the order:"), names: ["", ""], blankDate: "«___» __________ 20___"))
+            ending: .acknowledgement(
+                visit.tr("Acquainted with the order:"), names: ["", ""], blankDate: "«___» __________ 20___"))
     }
 
     /// Returns what a line rests on; a blank to fill in by hand where the school's wording would not be true.

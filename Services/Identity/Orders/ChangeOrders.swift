@@ -64,7 +64,8 @@ struct ChangeOrders: Sendable {
 
     /// Gives an order the present names of its pupils, school and director, and the present letterhead.
     func renew(order: UUID, in tx: borrowing Transaction) throws {
-        try tx.execute("update pupil_order set names_at = clock_timestamp() where id = \(order) and school_id = \(schoolID)")
+        try tx.execute(
+            "update pupil_order set names_at = clock_timestamp() where id = \(order) and school_id = \(schoolID)")
         let count: Int? = try tx.first("select count(*) from order_line where order_id = \(order)", as: Int.self)
         try note(.orderCorrected, count: count ?? 0, in: tx)
     }

@@ -26,7 +26,8 @@ struct ListedLine: Sendable {
             select l.id, l.school_id, l.person_id, l.kind, l.effective_on, l.from_class_id, l.to_class_id, l.reason, l.elsewhere, l.year,
                 l.council_number, l.council_on, l.is_conditional, l.change_id, l.order_id, l.is_transfer, l.state, l.done_at,
                 n.surname, n.given_name, n.patronymic, p.surname as present_surname, p.given_name as present_given,
-                p.patronymic as present_patronymic, p.birth_on, f.grade as from_grade, f.letter as from_letter, t.grade, t.letter,
+                p.patronymic as present_patronymic, p.birth_on,
+                f.grade as from_grade, f.letter as from_letter, t.grade, t.letter,
                 o.number, o.signed_on, b.letter || '-' || b.number as file_number
             from order_line l join person p on p.id = l.person_id
                 left join class f on f.id = l.from_class_id left join class t on t.id = l.to_class_id

@@ -3,7 +3,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// People of the schools somebody looks after, by a piece of their present or former name, their class, login or roster number.
+/// People of the schools somebody looks after, by a piece of their present or former name, their class, login or
+/// roster number.
 ///
 /// «е» finds «ё» and the other way round; a word that reads as a class («7Б») narrows to its pupils.
 struct FindPeople: Sendable {
@@ -41,7 +42,8 @@ struct FindPeople: Sendable {
                           from guardianship g join person c on c.id = g.child_id
                               left join pupil cu on cu.person_id = c.id left join class ck on ck.id = cu.class_id
                           where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}') as children,
-                (select name from login where person_id = p.id) as login, \(FormerNames.listed(at: schools)) as former_names
+                (select name from login where person_id = p.id) as login,
+                \(FormerNames.listed(at: schools)) as former_names
             from (
                 select * from person p
                 where p.id = any(\(SchoolsOf.people(at: schools))) and not p.ended
@@ -149,7 +151,8 @@ struct PersonCard: Sendable, Equatable {
                 birthDate: row["birth_on"], classID: row["class_id"], className: row.optionalClassName(), since: row["since_on"],
                 schoolName: row["school_name"],
                 accountNumber: row["account_number"], pupilCode: row["pupil_code"], roles: roles.compactMap(Role.init(rawValue:)),
-                relatives: relatives, login: row["login"], mustChange: row["must_change"], lastSeenAt: row["last_seen_at"],
+                relatives: relatives, login: row["login"], mustChange: row["must_change"],
+                lastSeenAt: row["last_seen_at"],
                 formerNames: row["former_names"])
         }
     }

@@ -110,7 +110,8 @@ struct PersonPage: Page {
     let hasLinks: Bool
 
     init(
-        _ visit: Visit, _ card: PersonCard, _ safety: PersonSafety, mayPassword: Bool, refusal: String? = nil, hasPortal: Bool = false,
+        _ visit: Visit, _ card: PersonCard, _ safety: PersonSafety, mayPassword: Bool,
+        refusal: String? = nil, hasPortal: Bool = false,
         isKept: Bool = true
     ) {
         self.isKept = isKept
@@ -138,7 +139,8 @@ struct PersonPage: Page {
         }
         relatives = items.isEmpty ? nil : Relatives(items: items)
         login = isKept ? card.login : nil
-        lastSeen = isKept ? card.lastSeenAt.map { visit.tr("last seen %@", visit.format.moment($0, now: visit.now)) } : nil
+        lastSeen =
+            isKept ? card.lastSeenAt.map { visit.tr("last seen %@", visit.format.moment($0, now: visit.now)) } : nil
         mustChange = isKept && card.mustChange
         canSetPassword = mayPassword && card.login != nil
         self.refusal = refusal ?? (card.login == nil ? visit.tr("Has not registered yet: an invitation is needed.") : nil)
@@ -156,10 +158,11 @@ struct PersonPage: Page {
         ]
         let ofHeads: [(String, String?)] = [
             (visit.tr("Progress"), Routes.address("/journal/children/{child}/results", card.id)),
-            (visit.tr("Parents' telephones"), card.classID.map { Routes.address("/identity/classes/{class}/list", $0) }),
+            (visit.tr("Parents' phones"), card.classID.map { Routes.address("/identity/classes/{class}/list", $0) }),
         ]
         parents = isPupil && isKept ? Routes.address("/identity/people/{person}/parents", card.id) : nil
-        links = (isKept ? places : ofHeads).compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
+        links = (isKept ? places : ofHeads)
+            .compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
         hasLinks = !links.isEmpty
     }
 }

@@ -106,7 +106,8 @@ struct PeopleRoutes: Sendable {
     /// Returns a pupil's card to read; nil for an adult, and where the reader keeps the pupil's school.
     private static func cardForHead(of id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> PersonPage? {
         let viewer: UUID = visit.viewer.personID
-        let own: UUID? = try tx.first("select school_id from pupil where person_id = \(id) and not ended", as: UUID.self)
+        let own: UUID? = try tx.first(
+            "select school_id from pupil where person_id = \(id) and not ended", as: UUID.self)
         guard let own, try !SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx).contains(own) else { return nil }
         guard let card = try PersonCard.read(id, at: [own], in: tx) else { throw Problem.notFound }
         let safety: PersonSafety = try PersonSafety.read(id, for: viewer, in: tx)

@@ -30,7 +30,8 @@ struct FamilyCertificatesPage: Page {
             visit.tr("Nobody to order it for"), visit.tr("Parents order it for a child who learns at a school now."))
         children = try tx.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter, s.name as school, r.asked_on, r.ready_on
+            select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter, s.name as school,
+                r.asked_on, r.ready_on
             from pupil u join person p on p.id = u.person_id join class k on k.id = u.class_id
                 join school s on s.id = u.school_id
                 left join lateral (

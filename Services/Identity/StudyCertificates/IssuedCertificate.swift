@@ -37,7 +37,8 @@ struct IssuedCertificate: Sendable {
     }
 
     static func address(_ id: UUID, of pupil: UUID, at school: UUID) -> String {
-        Routes.address("/identity/schools/{school}/pupils/{pupil}/study-certificates/{issued}/study.pdf", school, pupil, id)
+        Routes.address(
+            "/identity/schools/{school}/pupils/{pupil}/study-certificates/{issued}/study.pdf", school, pupil, id)
     }
 
     func printed(_ head: PaperHead, _ visit: Visit) -> OfficialPaper {

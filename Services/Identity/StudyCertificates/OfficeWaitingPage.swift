@@ -21,7 +21,8 @@ struct OfficeWaitingPage: Page {
         let schools: [SchoolRecord] = try Directory.schools(of: visit.viewer, .keepOrders, in: tx)
         let ids: [UUID] = schools.map(\.id)
         let requests = try tx.rows(
-            "select r.school_id, count(*) from \(CertificateRequests.open(at: ids)) group by 1", as: UUID.self, Int.self)
+            "select r.school_id, count(*) from \(CertificateRequests.open(at: ids)) group by 1",
+            as: UUID.self, Int.self)
         let movements = try tx.rows(
             """
             select l.school_id, count(*) from order_line l join person p on p.id = l.person_id

@@ -16,7 +16,9 @@ struct StudyCertificateRoutes: Sendable {
         let database: Database = cabinet.database
         let school: RouteSubject = .school(parameter: "school")
         book.get("/identity/study-certificates", .keepOrders, about: .anySchool) { visit in
-            try await OrderSchoolsPage.answer(visit, database, title: visit.tr("Certificates of study"), section: "study") {
+            try await OrderSchoolsPage.answer(
+                visit, database, title: visit.tr("Certificates of study"), section: "study"
+            ) {
                 Routes.address("/identity/schools/{school}/study-certificates", $0)
             }
         }
@@ -59,10 +61,14 @@ struct StudyCertificateRoutes: Sendable {
         let outbox: Outbox = cabinet.outbox
         let isDone: Bool = try await cabinet.database.transaction { tx in
             let known: Bool? = try tx.first(
-                "select true from study_certificate_request where person_id = \(pupil) and school_id = \(school) limit 1",
+                """
+                select true from study_certificate_request
+                where person_id = \(pupil) and school_id = \(school) limit 1
+                """,
                 as: Bool.self)
             guard known != nil else { throw Problem.notFound }
-            return try CertificateRequests.finish(for: pupil, at: school, on: visit.today, now: visit.now, in: tx, outbox)
+            return try CertificateRequests.finish(
+                for: pupil, at: school, on: visit.today, now: visit.now, in: tx, outbox)
         }
         guard isDone else {
             var page: StudyCertificatesPage = try await cabinet.read(StudyCertificatesPage.self, visit)

@@ -61,7 +61,9 @@ struct StudyCertificatesPage: FormPage {
         } else if found.count >= Self.limit {
             count = visit.tr("The first %@. Write more to find fewer.", "\(found.count)")
         } else {
-            count = found.isEmpty ? visit.tr("Nobody like that learns here.") : visit.trn(found.count, "%d pupil", "%d pupils")
+            count =
+                found.isEmpty
+                ? visit.tr("Nobody like that learns here.") : visit.trn(found.count, "%d pupil", "%d pupils")
         }
         years = try Self.years(around: year, of: school.id, visit, in: tx)
         certificates = try IssuedCertificate.all(of: school.id, where: "c.year = \(year)", in: tx).map { one in
@@ -72,7 +74,9 @@ struct StudyCertificatesPage: FormPage {
         }
     }
 
-    private static func find(_ text: String, at school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> [Pupil] {
+    private static func find(_ text: String, at school: UUID, _ visit: Visit, in tx: borrowing Transaction)
+        throws -> [Pupil]
+    {
         let source: SQL = """
             (select u.person_id, u.class_id from pupil u join person p on p.id = u.person_id
                 where u.school_id = \(school) and not u.ended and \(FormerNames.isCalled(text, at: [school]))
@@ -108,7 +112,9 @@ struct StudyCertificatesPage: FormPage {
         }
     }
 
-    private static func years(around year: Int, of school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> Pager {
+    private static func years(around year: Int, of school: UUID, _ visit: Visit, in tx: borrowing Transaction)
+        throws -> Pager
+    {
         let known: [Int] =
             try tx.rows("select distinct year from study_certificate where school_id = \(school)", as: Int.self)
             + [visit.today.year]

@@ -12,7 +12,8 @@ import Testing
     private let school: School = School(database: TestDatabase.current.database)
 
     private func rename(_ number: String, to surname: String) async throws {
-        _ = try await school.database.execute("update person set surname = \(surname) where id = \(try await school.id(number))")
+        _ = try await school.database.execute(
+            "update person set surname = \(surname) where id = \(try await school.id(number))")
     }
 
     /// Writes an order that moves Ветрова Анна, and returns its address.
@@ -21,7 +22,8 @@ import Testing
         return String(try #require(answer.location).prefix { $0 != "?" })
     }
 
-    @Test("MV-3: an order has letterhead, preamble, grounds, signature and «ознакомлен», in this order") func looks() async throws {
+    @Test("MV-3: an order has letterhead, preamble, grounds, signature and «ознакомлен», in this order")
+    func looks() async throws {
         try await school.office { office in
             try await school.store(.director, of: "S2", at: "demo")
             let wording = ["name": "МБОУ <Набережная>", "place": "г. Тверь", "move": "решение комиссии"]
@@ -29,7 +31,8 @@ import Testing
             let text: String = try await office.printed(moved(office) + "/order.pdf")
             var rest: Substring = text[...]
             for part in [
-                "МБОУ <Набережная>", "ПРИКАЗ", "г. Тверь", "273-ФЗ", "ПРИКАЗЫВАЮ:", "Ветрова", "Основание: решение комиссии.",
+                "МБОУ <Набережная>", "ПРИКАЗ", "г. Тверь", "273-ФЗ", "ПРИКАЗЫВАЮ:",
+                "Ветрова", "Основание: решение комиссии.",
                 "2. Контроль", "Г. И. Орлов", "ознакомлен",
             ] {
                 rest = rest[try #require(rest.firstRange(of: part), "\(part) in \(text)").upperBound...]
@@ -54,7 +57,9 @@ import Testing
             for (address, text) in zip(papers, before) { #expect(try await office.printed(address) == text) }
             #expect(try await office.printed(office.issue(to: "P1")).contains("Громова"))
             for page in ["/identity/people", "\(office.path)/alphabetical-book", "\(office.path)/study-certificates"] {
-                let found: String = try await office.browser.get(page + "?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2%D0%B0").body
+                let found: String = try await office.browser.get(
+                    page + "?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2%D0%B0"
+                ).body
                 #expect(found.contains("Громова Анна") && found.contains("ранее: Ветрова Анна Михайловна"), "\(page)")
             }
 
@@ -85,7 +90,8 @@ import Testing
         }
     }
 
-    @Test("A deputy head reads a pupil's card and the leavers, but no adult's card and nobody's access") func head() async throws {
+    @Test("A deputy head reads a pupil's card and the leavers, but no adult's card and nobody's access")
+    func head() async throws {
         try await school.open()
         try await school.withPages { client in
             try await school.store(.deputyHead, of: "S3", at: "demo")

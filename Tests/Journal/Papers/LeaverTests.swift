@@ -163,7 +163,8 @@ import Web
         let secretary: UUID = .v7()
         let role = RoleHeld(schoolID: school.school, role: .secretary, classID: nil)
         try await school.database.transaction { tx in
-            _ = try Directory.apply([Told(RightsChanged(personID: secretary, version: 1, roles: [role], children: []))], in: tx)
+            _ = try Directory.apply(
+                [Told(RightsChanged(personID: secretary, version: 1, roles: [role], children: []))], in: tx)
         }
         try await school.serve { [self] client in
             let reader = try await school.reader(secretary, client)
