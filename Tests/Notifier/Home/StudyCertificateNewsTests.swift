@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
