@@ -72,7 +72,8 @@ import Testing
         #expect(words(all.top) == "Школа, [Уроки], Классы, Столовая, Деньги, Здание, Люди")
         #expect(words(all.bar) == "Школа, Уроки, [Замены], Классы")
         // Arrivals are told and decided in one section.
-        #expect(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)) == ["school", "arrivals", "subsidies"])
+        let withoutLink: Set<String> = ["school", "arrivals", "subsidies", "transfers", "leavers", "movement"]
+        #expect(Set(sections).subtracting(all.areas.flatMap(\.links).map(\.key)) == withoutLink)
     }
 
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
