@@ -20,8 +20,10 @@ import Web
     static let settings: [Setting] = MailSettings.settings + PushService.settings + Gateway.settings + [SweepNotices.term.setting]
 
     static func hearings(_ parts: Parts) -> [Hearing] {
-        NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone))
-            + [WhatIsKept.hearing, WhenYearChanges.hearing]
+        let payers = TellPayer(
+            pages: parts.pages, publicAddress: parts.publicAddress, sendsMail: MailSettings(parts.configuration) != nil)
+        return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone))
+            + [WhatIsKept.hearing, WhenYearChanges.hearing, payers.hearing]
     }
 
     static func routes(_ parts: Parts) -> RouteBook { NotifierRoutes(parts: parts).book }

@@ -14,6 +14,12 @@ struct AlertLetter: Sendable {
     struct Kid: Sendable {
         let name: String
         let lines: [Line]
+        let topUp: Button?
+    }
+
+    struct Button: Sendable {
+        let title: String
+        let address: String
     }
 
     let subject: String
@@ -22,18 +28,20 @@ struct AlertLetter: Sendable {
     let settings: String
     let unsubscribe: String
 
-    init(_ told: [Notice], _ due: DueAlerts, site: String, token: UUID, _ words: Words) {
-        let reports: [(name: String, report: ChildReport)] = told.map(\.childID).withoutRepeats.map { id in
+    init(_ told: [Notice], to person: UUID, _ due: DueAlerts, site: String, token: UUID, _ words: Words) {
+        let reports: [(id: UUID, name: String, report: ChildReport)] = told.map(\.childID).withoutRepeats.map { id in
             let child: ChildRecord? = due.children[id]
-            return (
-                child?.name?.given ?? "", ChildReport(alerts: told.filter { $0.childID == id }, about: child, words)
-            )
+            let own: [Notice] = told.filter { $0.childID == id }
+            return (id, child?.name?.given ?? "", ChildReport(alerts: own, about: child, words))
         }.sorted { $0.report.weight < $1.report.weight }
-        kids = reports.map { name, report in
-            Kid(name: name, lines: report.matters.compactMap { Line($0, words) })
+        kids = reports.map { id, name, report in
+            let topUp: Button? = due.topUp(after: told.filter { $0.childID == id }, for: person).map {
+                Button(title: words.tr("Top up by %@", words.format.money($0.sum)), address: site + $0.path)
+            }
+            return Kid(name: name, lines: report.matters.compactMap { Line($0, words) }, topUp: topUp)
         }
         // BY-11: whom it is about stands first.
-        subject = reports.map { name, report in
+        subject = reports.map { _, name, report in
             "\(name): " + report.headlines.prefix(reports.count == 1 ? 2 : 1).joined(separator: "; ").shortened(to: 120)
         }.joined(separator: ". ")
         home = site + "/"

@@ -104,6 +104,16 @@ struct DueAlerts: Sendable {
         Words(catalogue: catalogue, language: languages[person] ?? .russian, zone: zone(of: person))
     }
 
+    /// The payment that these notices of one child lead to; nil unless they tell its reader that money lacks.
+    func topUp(after told: [Notice], for person: UUID) -> TopUpOffer? {
+        let lacks: [Notice] = told.filter { notice in
+            if case .refusal(_, _, .notEnoughMoney, _) = notice.facts { return true }
+            return notice.kind == .lowBalance || notice.isUnpaidMeal
+        }
+        guard let child = lacks.first?.childID, grants[person]?[child]?.contains(.money) == true else { return nil }
+        return TopUpOffer(child: child, free: balances[child] ?? .zero, forecast: lacks.compactMap(\.forecast).last)
+    }
+
     enum Fate: Sendable, Equatable {
         case later(Date)
         /// The notices to send now, oldest first, and the IDs of those to drop.

@@ -115,7 +115,7 @@ struct SendAlerts: RepeatedWork {
         let reader = due.readers[person]
         let words = due.words(for: person, pages.catalogue)
         let token = reader?.token ?? UUID()
-        let content = AlertLetter(told, due, site: publicAddress, token: token, words)
+        let content = AlertLetter(told, to: person, due, site: publicAddress, token: token, words)
         return QueuedLetter(
             id: .v7(at: now), personID: person, kind: .alert, email: address, subject: content.subject,
             text: pages.render(content, template: "alert/text", language: words.language) ?? "",

@@ -184,7 +184,7 @@ struct ChildWeek: Sendable {
 
     func report(sentOn day: Day, _ words: Words) -> ChildReport {
         let background = ChildReport.Background(
-            childID: child.id, isWoman: isWoman, today: day, mayTopUp: account != nil,
+            childID: child.id, isWoman: isWoman, today: day, topUp: account?.topUp(for: child.id),
             isRepresentative: isRepresentative, notes: notes,
             funds: account.map { ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast) },
             taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) })

@@ -48,6 +48,7 @@ extension LetterContent.Kid {
             groups: report.groups(today: today, words),
             homeworkTitle: story.homework.isEmpty ? nil : due,
             homework: story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". "), files: files)
+        topUpPath = background.topUp?.path
         let tasks: [LetterWeek.Item] = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
         self.tasks = tasks + (files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)])
         line = LetterLine(story.line, unknown: story.lessonsOfUnknownPresence, accent: story.child.accent, words)

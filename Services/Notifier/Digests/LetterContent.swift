@@ -70,6 +70,8 @@ struct LetterContent: Sendable, Codable {
         var week: LetterWeek?
         var lead: Lead?
         var told: Told?
+        /// The page of payment with a sum filled in; nil in weekly letters, and in those stored without it.
+        var topUpPath: String?
     }
 
     /// A file of the homework, by the name that its teacher gave it.

@@ -1,4 +1,5 @@
 import Events
+import Kernel
 import Web
 
 /// The template data of a digest, for e-mail and portal alike, with the links to change or stop it.
@@ -153,9 +154,10 @@ extension LetterSheet.DayPart {
     fileprivate init(_ kid: LetterContent.Kid) {
         picture = kid.line
         let spent: String? = kid.told?.spent
+        let topUp: String = kid.topUpPath ?? TopUpOffer(child: kid.childID, free: .zero, forecast: nil).path
         let account = LetterWeek.Purse(
             balance: kid.balance, isAlarm: kid.isAlarm, outlook: kid.balanceNote.isEmpty ? nil : kid.balanceNote,
-            spent: spent, topUpPath: kid.isAlarm ? KidView.topUpPath(of: kid.childID) : nil)
+            spent: spent, topUpPath: kid.isAlarm ? topUp : nil)
         purse = kid.balance == nil && spent == nil ? nil : account
         let stored: [LetterSheet.Group] = kid.groups.map {
             .init(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init))

@@ -269,7 +269,7 @@ struct WeekWords {
         return LetterWeek.Purse(
             balance: week.account.map { format.money($0.balance) }, isAlarm: outlook?.isAlarm ?? false,
             outlook: notes.isEmpty ? nil : notes, spent: spent.map { words.tr("In the week: %@.", $0) },
-            topUpPath: lacksMoney && week.account != nil ? KidView.topUpPath(of: week.child.id) : nil)
+            topUpPath: lacksMoney ? week.account?.topUp(for: week.child.id).path : nil)
     }
 }
 

@@ -7,7 +7,8 @@ extension ChildDay {
     /// What a report of this day knows beside the notices.
     var background: ChildReport.Background {
         ChildReport.Background(
-            childID: child.id, isWoman: isWoman, today: day, showsAmounts: showsAmounts, mayTopUp: account != nil,
+            childID: child.id, isWoman: isWoman, today: day, showsAmounts: showsAmounts,
+            topUp: account?.topUp(for: child.id),
             isRepresentative: sharing.tellsAbsence == true, notes: notes, taught: taught)
     }
 

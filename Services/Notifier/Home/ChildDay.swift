@@ -17,6 +17,8 @@ struct ChildDay: Sendable {
         let forecast: MoneyForecast?
 
         var free: Money { balance - held }
+
+        func topUp(for child: UUID) -> TopUpOffer { TopUpOffer(child: child, free: free, forecast: forecast) }
     }
     struct Coming: Sendable { let day: Day; let lesson: LessonSlot; let homework: String? }
 

@@ -98,7 +98,7 @@ struct KidView: Encodable, Sendable {
         let account = words.account(of: day)
         hasAccount = account != nil
         (whole, rest, isAlarm, moneyNote) = (account?.whole ?? "", account?.rest ?? "", account?.isAlarm ?? false, account?.note ?? "")
-        topUpPath = isAlarm ? Self.topUpPath(of: day.child.id) : nil
+        topUpPath = isAlarm ? day.account?.topUp(for: day.child.id).path : nil
 
         if let next = day.next {
             nextTitle = next.day == day.day ? words.tr("Next lesson, %@", next.lesson.startsAt.text)
@@ -140,8 +140,6 @@ struct KidView: Encodable, Sendable {
             day.hasStatistics ? Routes.address("/journal/children/{child}/statistics/short", day.child.id) : nil
         brief = KidBrief(day, dayInWords: told, diary: diaryPath, words)
     }
-
-    static func topUpPath(of child: UUID) -> String { Routes.address("/ledger/children/{child}/top-up", child) }
 
     private static func capital(_ text: String) -> String { text.prefix(1).uppercased() + text.dropFirst() }
 }

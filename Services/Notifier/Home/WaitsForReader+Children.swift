@@ -34,10 +34,12 @@ extension WaitsForReader {
     }
 
     private static func money(_ day: ChildDay, _ kid: KidView, below: Money?, _ words: Words) -> WaitsForReader? {
-        guard let free = day.account?.free else { return nil }
+        guard let account = day.account else { return nil }
+        let free: Money = account.free
         func waits(_ note: String, _ headline: String, _ detail: String?) -> WaitsForReader {
             WaitsForReader(
-                text: "\(kid.childName): \(note)", action: words.tr("Top up"), address: KidView.topUpPath(of: day.child.id),
+                text: "\(kid.childName): \(note)", action: words.tr("Top up"),
+                address: account.topUp(for: day.child.id).path,
                 child: kid.named, headline: headline, detail: detail)
         }
         if kid.isAlarm {

@@ -11,7 +11,8 @@ struct ChildReport: Sendable {
         let isWoman: Bool
         let today: Day
         var showsAmounts: Bool = true
-        var mayTopUp: Bool = false
+        /// Nil for a reader who may not pay.
+        var topUp: TopUpOffer?
         /// Whether the reader may send notes of absence and write to the teachers.
         var isRepresentative: Bool = false
         /// Nil where they are not known: then nothing is said of a missing note.

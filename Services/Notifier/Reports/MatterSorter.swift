@@ -155,7 +155,6 @@ struct MatterSorter {
     }
 
     var topUp: Matter.Link? {
-        let path: String = Routes.address("/ledger/children/{child}/top-up", background.childID)
-        return background.mayTopUp ? Matter.Link(title: words.tr("Top up"), path: path) : nil
+        background.topUp.map { Matter.Link(title: words.tr("Top up"), path: $0.path) }
     }
 }

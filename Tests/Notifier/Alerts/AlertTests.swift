@@ -97,6 +97,9 @@ import Testing
         let morning = SchoolZone.moscow.date(day + 1, TimeOfDay(hour: 7, minute: 0) ?? .midnight)
         #expect(try await sender.send(at: morning.addingTimeInterval(-60)).letters == 0)
         #expect(try await sender.send(at: morning.addingTimeInterval(1)).letters == 1)
+        let text: String = try await school.database.rows("select body_text from letter", as: String.self).joined()
+        let payment: String = "https://school.test/ledger/children/\(school.masha.text)/top-up?amount=500"
+        #expect(text.contains("Пополнить на 500\u{a0}₽: \(payment)"))
     }
 
     @Test(

@@ -102,9 +102,10 @@ struct ComposePings: Sendable {
             let said = PingText(notices, of: due.children[group.child], words)
             let kind = notices.last.flatMap { AlertKind($0) } ?? .passages
             let expires = notices.map(kind.expiry).min() ?? now
+            let day: String = Routes.address("/notifier/children/{child}/day", group.child)
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
-                path: Routes.address("/notifier/children/{child}/day", group.child), expiresAt: expires,
+                path: due.topUp(after: notices, for: person)?.path ?? day, expiresAt: expires,
                 schoolID: due.children[group.child]?.schoolID)
         }
     }

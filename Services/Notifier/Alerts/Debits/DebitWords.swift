@@ -1,0 +1,73 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What the payer reads of a step of his automatic top-up.
+struct DebitWords: Sendable {
+    let headline: String
+    let paragraphs: [String]
+    let button: String
+
+    init(_ news: AutoTopUpStepped, _ words: Words) {
+        let sum: String = words.format.money(news.amount)
+        let source: String = news.card.map { words.tr("from the card ···· %@", $0) } ?? words.tr("by SBP")
+        let cause: [String] = news.cause.map { [Self.sentence($0, words)] } ?? []
+        let stop: String = words.tr("Look or stop it")
+        switch news.step {
+        case .warning:
+            let when: String = words.format.moment(news.dueAt ?? news.at, now: .distantPast)
+            headline = words.tr("Automatic top-up will take %@", sum)
+            paragraphs = [
+                words.tr(
+                    "The balance is below %@. We will take %@ %@: %@.", words.format.money(news.below), sum, source,
+                    when),
+                words.tr("Nothing is taken if you stop it, or if the balance is no longer that low."),
+            ]
+            button = stop
+        case .debited:
+            headline = words.tr("Automatic top-up has taken %@", sum)
+            paragraphs = [words.tr("We have taken %@ %@. The account is topped up.", sum, source)]
+            button = stop
+        case .refused:
+            headline = words.tr("Automatic top-up has failed")
+            paragraphs = cause + [words.tr("Nothing was taken. We will try once more tomorrow, and warn you first.")]
+            button = stop
+        case .capReached:
+            headline = words.tr("Automatic top-up has reached the month's limit")
+            paragraphs = [
+                words.tr("The balance is low, but one more debit would exceed your limit of %@ a month.", sum),
+                words.tr("Top up the account yourself, or raise the limit."),
+            ]
+            button = words.tr("Open in the cabinet")
+        case .paused:
+            headline = words.tr("Automatic top-up waits for your yes")
+            paragraphs = [
+                words.tr("The school's records were restored after a failure. Nothing is taken until you confirm.")
+            ]
+            button = words.tr("Open in the cabinet")
+        case .ended:
+            headline = words.tr("Automatic top-up is off")
+            paragraphs = cause + [words.tr("We will begin no more debits.")]
+            button = words.tr("Open in the cabinet")
+        }
+    }
+
+    private static func sentence(_ cause: AutoTopUpCause, _ words: Words) -> String {
+        switch cause {
+        case .stopped: words.tr("You have stopped it.")
+        case .replaced: words.tr("You have agreed to other terms.")
+        case .notLinked: words.tr("The bank did not save your card or account.")
+        case .notEnoughMoney: words.tr("There is not enough money at your bank.")
+        case .bankLimit: words.tr("Your bank's limit on payments is used up.")
+        case .declined: words.tr("Your bank refused the payment.")
+        case .revoked: words.tr("The permission for debits was withdrawn at your bank.")
+        case .unusable: words.tr("The card has expired or is blocked. Set it up with another.")
+        case .guardianshipEnded: words.tr("You no longer have access to this account.")
+        case .accountClosed: words.tr("The child's account is closed.")
+        case .shopChanged: words.tr("The school now takes payments in another way. Set it up again.")
+        case .shopRefused: words.tr("The school's bank does not allow automatic payments.")
+        case .termsChanged: words.tr("The school's terms of payment have changed. Set it up again.")
+        }
+    }
+}
