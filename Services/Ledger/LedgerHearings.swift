@@ -11,6 +11,7 @@ enum LedgerHearings {
             directory, pupils, charges, WhenPupilIsTransferred.hearing, KnownTill.hearing, KnownBans.hearing, WhenProgrammeIsChosen.hearing,
             ReportCharges.hearing, WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
             WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
+            AutoDebit.hearing,
             WhenStaffChange.hearing, CashSales.hearing,
         ]
     }
@@ -19,7 +20,9 @@ enum LedgerHearings {
     static let directory = Hearing(
         queue: "ledger.directory", afterBatch: { _ = try? await ReviewSubsidies.run($0, at: Date()) },
         DirectoryParts.hearing(
-            queue: "ledger.directory", names: false, daysChanged: { schools, tx, _ in try ReviewSubsidies.request(for: schools, in: tx) }
+            queue: "ledger.directory", names: false,
+            daysChanged: { schools, tx, _ in try ReviewSubsidies.request(for: schools, in: tx) },
+            rightsChanged: { people, tx in try ReviewAutoTopUps.request(forPayers: people, in: tx) }
         ).subscriptions)
 
     /// Accounts open and close with the pupils of the schools.

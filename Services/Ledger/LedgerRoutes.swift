@@ -62,6 +62,7 @@ struct LedgerRoutes {
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
         PayingInRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)
+        AutoTopUpForms(database: database, outbox: outbox, settle: settle).add(to: &book)
         RecountForm(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         FundingRoutes(database: database).add(to: &book)

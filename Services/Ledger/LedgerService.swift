@@ -33,6 +33,7 @@ import Web
     static func concerns(_ parts: Parts) -> [ReadinessCheck] { [WatchStandbys.check(parts.database)] }
 
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        try RecoverDebits.noteLoss(of: period, in: transaction)
         try outbox.publish(BooksRewound(rewindID: .v7(), from: period.start, until: period.end), in: transaction)
     }
 
@@ -92,6 +93,7 @@ import Web
             WatchStandbys(database: parts.database, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
         ]
         if let settle = settle(parts) { work.append(AskAboutPayments(settle: settle, logger: parts.logger)) }
+        if let settle = settle(parts) { work.append(TopUpAutomatically(settle: settle, logger: parts.logger)) }
         return work
     }
 

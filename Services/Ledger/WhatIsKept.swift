@@ -61,6 +61,13 @@ enum WhatIsKept {
         KeptTable("register_payment", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("register_party", about: [], merely: ["changed_by"], .kept(books)),
         KeptTable("card_payment", about: ["person_id"], hides: ["pay_at", "receipt"], .kept(books)),
+        // The payer's address goes when it ends, which it does with his access and with the account.
+        KeptTable(
+            "auto_top_up", about: ["person_id"], merely: ["by_id"], hides: ["method", "link_at"], isForGuardians: true,
+            owner: "by_id", .kept("A consent to debits stays as the proof of them.")),
+        KeptTable(
+            "auto_debit", about: [], merely: ["by_id"], isForGuardians: true, owner: "by_id", where: ofAccount,
+            .kept(books)),
         KeptTable("certificate", about: ["person_id"], .kept(books)),
         KeptTable("chosen_programme", about: ["person_id"], .kept(books)),
         // Its number stays: the monthly registers of organisations name it.

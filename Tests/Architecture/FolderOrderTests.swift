@@ -34,7 +34,7 @@ import Testing
             "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
             "Allowances", "Charging", "CashSales", "Failover", "Refunds", "Statement", "Recounts",
             "Subsidies", "BankTransfers", "PaymentOrders", "PaidServices", "Partners",
-            "CardPayments", "PayingIn", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "YearChange",
+            "CardPayments", "PayingIn", "AutoTopUps", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "YearChange",
             "Certificates", "MealMonth", "Staff", "Supplier", "Payouts", "Settlement", "ClassBalances", "SchoolToday",
             "Waiting", "Export", "Commands",
         ],

@@ -167,7 +167,7 @@ import Testing
         #expect(text.contains("a@example.org") && text.contains("19:00") && !text.contains("secret") && !text.lowercased().contains(token.uuidString.lowercased()))
     }
 
-    @Test("D-05: Ledger keeps no column in which a name, an address or a telephone could be, but for who signs a month of meals", .database(LedgerService.migrations))
+    @Test("D-05: Ledger keeps no column in which a name, an address or a telephone could be, but for receipts and who signs a month of meals", .database(LedgerService.migrations))
     func ledgerKnowsNobody() async throws {
         let columns = try await TestDatabase.current.database.rows(
             """
@@ -176,6 +176,7 @@ import Testing
                 and table_name <> 'directory_person'
             """, as: String.self)
         // SM-7: the municipality's report names the staff who sign it, and its author's telephone.
-        #expect(columns == ["meal_signers.telephone"])
+        // The receipt of an automatic debit needs an address while the payer is away; it goes when his consent ends.
+        #expect(columns.sorted() == ["auto_top_up.receipt_email", "meal_signers.telephone"])
     }
 }

@@ -79,10 +79,11 @@ enum ListedRounds {
         let nobody: String = "127.0.0.1:\(try freePorts(1)[0])"
         let site: String = parts.publicAddress
         switch name {
-        case "AskAboutPayments":
+        case "AskAboutPayments", "TopUpAutomatically":
             let acquirer = YooKassa(address: "http://\(nobody)", shop: "1", secret: "x", capturesAtOnce: true, timeout: .seconds(5))
             let settle = SettleCardPayment(
                 database: parts.database, outbox: parts.outbox, acquirer: acquirer, publicAddress: site, logger: parts.logger)
+            if name == "TopUpAutomatically" { return TopUpAutomatically(settle: settle, logger: parts.logger) }
             return AskAboutPayments(settle: settle, logger: parts.logger)
         case "DigestWorker":
             let mailer = Mailer(MailRelay(url: "smtp://\(nobody)", requiresTLS: false, connections: 1), logger: parts.logger)

@@ -51,6 +51,8 @@ struct Purse: Encodable, Sendable, Equatable {
     let topUpPath: String
     /// Whether the list of purses leads its reader to the limit.
     var offersLimit = false
+    /// Nil once the account is closed.
+    var autoTopUpPath: String?
     /// What the budget pays for him; the list of purses and the statement say it.
     var categories: [ChildCategory] = []
 }
@@ -81,6 +83,7 @@ extension Purse {
             limitPath: Routes.address("/ledger/children/{child}/limit", account.personID),
             balancePath: Routes.address("/ledger/children/{child}/balance", account.personID),
             topUpPath: Routes.address("/ledger/children/{child}/top-up", account.personID))
+        if isOpen { autoTopUpPath = Routes.address("/ledger/children/{child}/auto-top-up", account.personID) }
     }
 }
 

@@ -117,6 +117,7 @@ import Testing
                 "ledger.directory", "ledger.pupils", "ledger.charges", "ledger.transfers", "ledger.tills", "ledger.bans",
                 "ledger.programmes", "ledger.comparisons", "ledger.funding", "ledger.categories", "ledger.compensation",
                 "ledger.certificate-claims", "ledger.certificate-commands", "ledger.erasures", "ledger.years",
+                "ledger.debit-warnings",
                 "ledger.staff", "ledger.cash-sales",
             ])
         #expect(LedgerHearings.charges.bindings == [Charge.name, WithdrawCharge.name])

@@ -46,6 +46,7 @@ final class StormSite: Sendable {
     let ledger: Database
     let amqp: String
     private let administrator: String
+    private let variables: [String: String]
     private let copies = Mutex<[Int: ChildProcess]>([:])
     private let watcher: ChildProcess
     private let key = ES256PrivateKey()
@@ -60,7 +61,9 @@ final class StormSite: Sendable {
     /// Where the executables of this build are: beside the tests.
     private static let programs = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
 
-    init() async throws {
+    /// - Parameter variables: further settings of every copy.
+    init(variables: [String: String] = [:]) async throws {
+        self.variables = variables
         let folder = folder
         base = try Self.freePorts()
         watcher = try Self.endWithProcess(folder)
@@ -102,10 +105,10 @@ final class StormSite: Sendable {
         return [
             "POSTGRES_URL": "\(host) dbname=postgres user=\(Self.service(of: copy)) password=of-the-storm", "RABBITMQ_URL": amqp,
             "HTTP_PORT": "\(port(copy))", "HEALTH_PORT": "\(healthPort(copy))", "HTTP_PUBLIC_ADDRESS": "https://localhost", "LOG_LEVEL": "warning", "LOG_SPANS": "false",
-        ]
+        ].merging(variables) { $1 }
     }
 
-    private func port(_ copy: Int) -> Int { base + 90 + copy }
+    func port(_ copy: Int) -> Int { base + 90 + copy }
     private func healthPort(_ copy: Int) -> Int { base + 94 + copy }
 
     // MARK: - Copies and servers

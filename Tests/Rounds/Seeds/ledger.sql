@@ -23,6 +23,15 @@ select put('service_due', 'period', '2026-11', 'first_on', '2026-11-01', 'last_o
 -- served: asks > 0 from card_payment where id = own()
 select put('card_payment', 'state', 'open', 'acquirer_id', own()::text, 'ask_at', '2020-01-15');
 
+-- round TopUpAutomatically fails in auto_top_up
+-- served: state = 'ended' from auto_top_up where id = own()
+select put('auto_top_up', 'state', 'active', 'check_at', '2020-01-15');
+
+-- round TopUpAutomatically fails in auto_debit
+-- served: state = 'dropped' from auto_debit where id = own()
+select put('auto_top_up', 'state', 'ended', 'ended_at', '2020-01-15');
+select put('auto_debit', 'state', 'announced', 'next_at', '2020-01-15');
+
 -- round PayContracts fails in funding
 -- served: next_on is null and version = 2 from funding where contract_id = own()
 select put('funding', 'state', 'reserved', 'register_id', own()::text, 'year', '2026', 'parents_part', '0', 'next_on', '2026-11-01');

@@ -1,0 +1,147 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A payer's consent to automatic top-ups of one account, as it stands. The account's row is its lock.
+struct AutoTopUp: Equatable, Sendable {
+    enum State: String, Sendable { case linking, active, paused, ended }
+
+    /// The three sums that the payer chooses.
+    struct Sums: Equatable, Sendable {
+        let below: Money
+        let amount: Money
+        /// For a month's debits with their fees.
+        let cap: Money
+    }
+
+    let id: UUID
+    let accountID: UUID
+    let child: UUID
+    let payer: UUID
+    let schoolID: UUID
+    let shop: String
+    let sums: Sums
+    /// The most that a debit may add to the amount.
+    let fee: Money
+    /// The sentences that he agreed to, one a line.
+    let terms: String
+    let agreedAt: Date
+    let receiptEmail: String?
+    let state: State
+    let isBySBP: Bool
+    /// The acquirer's name of the saved card or account.
+    let method: String?
+    /// The card's last four digits.
+    let card: String?
+    /// Where the payer goes to save it.
+    let linkAt: String?
+    /// How many debits in a row his bank has refused.
+    let refusals: Int
+    /// Debits since then may be missing from the database.
+    let lostFrom: Date?
+    let cause: AutoTopUpCause?
+
+    /// Whether it is agreed and has a saved method.
+    var stands: Bool { state == .active || state == .paused }
+}
+
+extension AutoTopUp: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], accountID: row["account_id"], child: row["person_id"], payer: row["by_id"],
+            schoolID: row["school_id"], shop: row["shop"],
+            sums: Sums(below: row["below"], amount: row["amount"], cap: row["cap"]), fee: row["fee"],
+            terms: row["terms"], agreedAt: row["agreed_at"], receiptEmail: row["receipt_email"],
+            state: State(rawValue: row["state"]) ?? .ended, isBySBP: row["by_sbp"], method: row["method"],
+            card: row["card"], linkAt: row["link_at"], refusals: row["refusals"], lostFrom: row["lost_from"],
+            cause: row["cause", as: String?.self].flatMap(AutoTopUpCause.init))
+    }
+}
+
+extension AutoTopUp {
+    static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [AutoTopUp] {
+        try tx.records(
+            """
+            select id, account_id, person_id, by_id, school_id, shop, below, amount, cap, fee, terms, agreed_at,
+                receipt_email, state, by_sbp, method, card, link_at, refusals, lost_from, cause
+            from auto_top_up where \(condition) order by agreed_at, id
+            """, as: AutoTopUp.self)
+    }
+
+    static func one(_ id: UUID, in tx: borrowing Transaction) throws -> AutoTopUp? {
+        try all(where: "id = \(id)", in: tx).first
+    }
+
+    /// Those of a payer for a child that have not ended: one that stands and one that is being linked, at most.
+    static func unended(of payer: UUID, for child: UUID, in tx: borrowing Transaction) throws -> [AutoTopUp] {
+        try all(where: "person_id = \(child) and by_id = \(payer) and state <> 'ended'", in: tx)
+    }
+
+    /// The payer's one press.
+    static func stop(of payer: UUID, for child: UUID, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date)
+        throws
+    {
+        guard let account = try tx.lockedAccount(.child(child), at: now) else { return }
+        for topUp in try unended(of: payer, for: child, in: tx) {
+            try topUp.end(.stopped, of: account, in: tx, outbox, at: now)
+        }
+    }
+
+    /// The payer's yes after a pause.
+    static func resume(of payer: UUID, for child: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update auto_top_up set state = 'active'
+            where person_id = \(child) and by_id = \(payer) and state = 'paused'
+            """)
+    }
+
+    /// Locks its account, and reads both anew.
+    func locked(in tx: borrowing Transaction, at now: Date) throws -> (topUp: AutoTopUp, account: Account)? {
+        guard let account = try tx.lockedAccount(.child(child), at: now), let topUp = try Self.one(id, in: tx) else {
+            return nil
+        }
+        return (topUp, account)
+    }
+
+    /// Ends it with its unsent debit, forgets the saved method and the address, and tells a payer who relied on it.
+    func end(_ cause: AutoTopUpCause, of account: Account, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date)
+        throws
+    {
+        guard state != .ended else { return }
+        // Lost debits are recognised by the method, so it stays until they were looked for.
+        try tx.execute(
+            """
+            update auto_top_up set state = 'ended', cause = \(cause.rawValue), ended_at = \(now), check_at = null,
+                receipt_email = null, link_at = null, method = case when lost_from is not null then method end
+            where id = \(id)
+            """)
+        try tx.execute(
+            """
+            update auto_debit set state = 'dropped', reason = \(cause.rawValue), next_at = null
+            where account_id = \(accountID) and top_up_id = \(id) and state in ('announced', 'warned')
+            """)
+        guard stands, cause != .replaced else { return }
+        try outbox.publish(news(.ended, id: .derived(from: id, "ended"), of: account, cause: cause, at: now), in: tx)
+    }
+
+    /// A step for the payer to read. Without `amount` it names what a debit takes at most.
+    func news(
+        _ step: AutoTopUpStep, id: UUID, of account: Account, amount: Money? = nil, dueAt: Date? = nil,
+        cause: AutoTopUpCause? = nil, at now: Date
+    ) -> AutoTopUpStepped {
+        AutoTopUpStepped(
+            stepID: id, step: step, personID: child, payerID: payer, schoolID: account.schoolID,
+            amount: amount ?? sums.amount + fee, below: sums.below, card: card, dueAt: dueAt, cause: cause, at: now)
+    }
+
+    /// What a debit's receipt says; nil where the school makes none.
+    func receipt(for account: Account, _ terms: CardTerms) -> CardReceipt? {
+        guard terms.receipts, let taxSystem = terms.taxSystem, let receiptEmail else { return nil }
+        return CardReceipt(
+            email: receiptEmail, line: "Аванс за питание, лицевой счёт \(account.number)", taxSystem: taxSystem,
+            vat: terms.vat, mode: terms.receiptMode)
+    }
+}

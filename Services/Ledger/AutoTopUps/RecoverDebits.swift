@@ -1,0 +1,94 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+
+/// What automatic top-ups do when the database has gone back in time.
+///
+/// It may have lost a stop, so every consent waits for its payer's yes. It may have lost debits, so the acquirer's list
+/// is searched for them before an account gets another: they are credited, and count against the cap.
+struct RecoverDebits: Sendable {
+    let settle: SettleCardPayment
+
+    static func noteLoss(of period: DateInterval, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update auto_top_up set state = 'paused', lost_from = least(lost_from, \(period.start))
+            where state in ('active', 'paused')
+            """)
+        try tx.execute(
+            """
+            update auto_top_up set state = 'ended', cause = \(AutoTopUpCause.notLinked.rawValue),
+                ended_at = \(period.end), check_at = null, method = null, link_at = null, receipt_email = null
+            where state = 'linking'
+            """)
+        try tx.execute(
+            """
+            update auto_debit set state = 'dropped', reason = 'restored', next_at = null
+            where next_at is not null and state in ('announced', 'warned')
+            """)
+    }
+
+    /// False from a restore or a failover until `DatabaseWatch` has weighed it, which a round could otherwise outrun.
+    static func isHistoryChecked(in tx: borrowing Transaction) throws -> Bool {
+        try tx.first(
+            """
+            select not exists (
+                select from database_history h
+                where h.origin <> (select system_identifier from pg_control_system())
+                        || '/' || 'database_history'::regclass::oid
+                    or h.timeline <> left(pg_walfile_name(pg_current_wal_lsn()), 8)
+                    or h.epoch <> (select epoch from owner_epoch))
+            """, as: Bool.self) ?? false
+    }
+
+    /// Reads the list of each shop once. One that does not answer is a failed item, and its accounts wait.
+    func run(in round: Round, at now: Date) async throws {
+        let lost: [AutoTopUp] = try await settle.database.read {
+            try AutoTopUp.all(where: "lost_from is not null", in: $0)
+        }
+        for (number, topUps) in Dictionary(grouping: lost, by: \.shop) {
+            try await round.attempt("shop \(number)") {
+                guard let shop = try await settle.database.read({ try settle.shops.shop(numbered: number, in: $0) })
+                else { throw AcquirerFailure.notTrusted("no secret of shop \(number) can be read") }
+                let since: Date = min(now, topUps.compactMap(\.lostFrom).min() ?? now) - AutoTopUpRules.skew
+                let listed: [AcquirerPayment] = try await shop.acquirer.payments(
+                    in: since..<(now + AutoTopUpRules.skew))
+                let byMethod: [String?: [AcquirerPayment]] = Dictionary(grouping: listed, by: \.method?.id)
+                return try await Round.each("automatic top-up", of: topUps, id: \.id, in: settle.database) { topUp in
+                    let own: [AcquirerPayment] = topUp.method.flatMap { byMethod[$0] } ?? []
+                    return try await settle.database.transaction { try recover(topUp, own, in: $0, at: now) }
+                }
+            }
+        }
+    }
+
+    private func recover(_ seen: AutoTopUp, _ payments: [AcquirerPayment], in tx: borrowing Transaction, at now: Date)
+        throws -> Int
+    {
+        guard let (topUp, account) = try seen.locked(in: tx, at: now), let lostFrom = topUp.lostFrom,
+            lostFrom == seen.lostFrom
+        else { return 0 }
+        for told in payments where told.status != .canceled {
+            guard let id = told.order, let total = told.total, try tx.cardPayment(.acquirer(told.id)) == nil else {
+                continue
+            }
+            // Its terms may be lost too: then all that was paid goes to the account.
+            let above: Money = total - topUp.sums.amount
+            let fee: Money = (Money.zero...topUp.fee).contains(above) ? above : .zero
+            try AutoDebit.adopt(told, as: id, amount: total - fee, fee: fee, of: topUp, account, in: tx, at: now)
+        }
+        try tx.execute(
+            """
+            update auto_top_up set lost_from = null, method = case when state <> 'ended' then method end
+            where id = \(topUp.id)
+            """)
+        if topUp.state == .paused {
+            let id: UUID = .derived(from: topUp.id, "paused in epoch \(settle.outbox.epoch)")
+            try settle.outbox.publish(topUp.news(.paused, id: id, of: account, at: now), in: tx)
+        }
+        return 1
+    }
+}

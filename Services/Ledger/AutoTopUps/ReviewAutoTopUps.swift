@@ -1,0 +1,129 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Ends the automatic top-ups of an account that no longer hold, and announces a debit if its balance is low.
+struct ReviewAutoTopUps: Sendable {
+    let shops: CardShops
+    let outbox: Outbox
+
+    /// Has the top-ups of these payers reviewed in the next round.
+    static func request(forPayers payers: [UUID], in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update auto_top_up set check_at = agreed_at
+            where by_id = any(\(payers)) and state in ('active', 'paused')
+            """)
+    }
+
+    /// The condition that the top-up `a` should announce a debit for the account `m`.
+    ///
+    /// An account has one debit at a time and one paid a day, and nobody pays for a balance that another payer's debit
+    /// has left.
+    private static func wantsDebit(at now: Date) -> SQL {
+        """
+        a.state = 'active' and m.is_open and m.balance - m.held < a.below
+        and m.balance - \(Holds.cashOutsOfAccount) - \(Holds.cardReturnsOfAccount) < a.below
+        and (a.not_before is null or a.not_before <= \(now))
+        and a.capped_in is distinct from date_trunc('month', \(now) at time zone m.time_zone)::date
+        and not exists (select from auto_top_up lost where lost.account_id = m.id and lost.lost_from is not null)
+        and not exists (
+            select from auto_debit d
+            where d.account_id = m.id and (d.next_at is not null or d.state = 'paid' and (
+                (d.sent_at at time zone m.time_zone)::date >= (\(now) at time zone m.time_zone)::date
+                or d.by_id <> a.by_id and d.position = m.position)))
+        """
+    }
+
+    /// The accounts that need a review, with their children.
+    func due(at now: Date, in tx: borrowing Transaction) throws -> [(account: UUID, child: UUID)] {
+        try tx.rows(
+            """
+            select distinct m.id, m.person_id
+            from auto_top_up a join meals_account m on m.id = a.account_id
+                left join school_shop s on s.school_id = m.school_id
+            where a.state in ('active', 'paused') and (
+                a.check_at <= \(now) or not m.is_open or a.shop <> coalesce(s.shop, \(shops.installation?.number))
+                or \(Self.wantsDebit(at: now)))
+            order by m.id
+            """, as: UUID.self, UUID.self
+        ).map { (account: $0.0, child: $0.1) }
+    }
+
+    /// Returns how many top-ups it has ended and debits it has announced.
+    func run(for child: UUID, in tx: borrowing Transaction, at now: Date) throws -> Int {
+        guard let account = try tx.lockedAccount(.child(child), at: now) else { return 0 }
+        // Before the rights are read: a change of them that comes later asks for another review.
+        try tx.execute(
+            """
+            update auto_top_up set check_at = \(account.zone.start(of: account.today + 1))
+            where account_id = \(account.id) and state in ('active', 'paused')
+            """)
+        var changed: Int = 0
+        for topUp in try AutoTopUp.all(where: "account_id = \(account.id) and state in ('active', 'paused')", in: tx) {
+            guard let cause = try causeToEnd(topUp, of: account, in: tx) else { continue }
+            try topUp.end(cause, of: account, in: tx, outbox, at: now)
+            changed += 1
+        }
+        // Payers take turns.
+        let willing: [UUID] = try tx.rows(
+            """
+            select a.id from auto_top_up a join meals_account m on m.id = a.account_id
+            where a.account_id = \(account.id) and \(Self.wantsDebit(at: now))
+            order by (select max(d.announced_at) from auto_debit d where d.account_id = m.id and d.by_id = a.by_id)
+                nulls first, a.agreed_at, a.id
+            """, as: UUID.self)
+        for id in willing {
+            guard let topUp = try AutoTopUp.one(id, in: tx) else { continue }
+            if try announce(topUp, of: account, in: tx, at: now) { return changed + 1 }
+        }
+        return changed
+    }
+
+    /// Why a consent no longer holds; nil while it does. A shop that takes no payments just now ends nothing.
+    func causeToEnd(_ topUp: AutoTopUp, of account: Account, in tx: borrowing Transaction) throws -> AutoTopUpCause? {
+        guard account.isOpen else { return .accountClosed }
+        let grants = try Directory.grants(of: [topUp.payer], on: account.today, in: tx)
+        guard grants.contains(where: { $0.childID == topUp.child && $0.topics.contains(.money) }) else {
+            return .guardianshipEnded
+        }
+        let terms: CardTerms = try tx.cardTerms(of: account.schoolID)
+        let shop: String? = try tx.ownShop(of: account.schoolID)?.number ?? shops.installation?.number
+        guard terms.isOpen, shop == nil || shop == topUp.shop else { return .shopChanged }
+        guard CardRules.fee(of: topUp.sums.amount, at: terms.fee) <= topUp.fee,
+            !terms.receipts || topUp.receiptEmail != nil
+        else { return .termsChanged }
+        return nil
+    }
+
+    private func announce(_ topUp: AutoTopUp, of account: Account, in tx: borrowing Transaction, at now: Date) throws
+        -> Bool
+    {
+        guard try tx.schoolShop(of: account.schoolID, among: shops)?.takesPayments == true else {
+            try tx.execute("update auto_top_up set not_before = \(now + 600) where id = \(topUp.id)")
+            return false
+        }
+        let fee: Money = CardRules.fee(of: topUp.sums.amount, at: try tx.cardTerms(of: account.schoolID).fee)
+        let total: Money = topUp.sums.amount + fee
+        guard try AutoDebit.taken(from: topUp.payer, for: account, in: tx) + total <= topUp.sums.cap else {
+            let month = Month(of: account.today)
+            try tx.execute("update auto_top_up set capped_in = \(month.first) where id = \(topUp.id)")
+            let id: UUID = .derived(from: topUp.id, "cap of \(month.iso)")
+            try outbox.publish(topUp.news(.capReached, id: id, of: account, amount: topUp.sums.cap, at: now), in: tx)
+            return false
+        }
+        let id: UUID = .v7(at: now)
+        let due: Date = AutoTopUpRules.due(announcedAt: now, in: account.zone)
+        try tx.execute(
+            """
+            insert into auto_debit (id, top_up_id, account_id, by_id, amount, fee, state, announced_at, due_at, next_at)
+            values (\(id), \(topUp.id), \(account.id), \(topUp.payer), \(topUp.sums.amount), \(fee), 'announced',
+                \(now), \(due), \(due))
+            """)
+        try outbox.publish(topUp.news(.warning, id: id, of: account, amount: total, dueAt: due, at: now), in: tx)
+        return true
+    }
+}
