@@ -52,7 +52,15 @@ struct CanteenRoutes {
         book.kiosk("/canteen/kiosk") { try await KioskMenuPage(for: $0, $1, database) }
         book.page("/canteen/till", .sellAtTill, about: .anySchool) { try await TillPage(for: $0, database) }
         book.post("/canteen/till/sales", .sellAtTill, about: .anySchool) { try await till.sell($0) }
-        book.post("/canteen/till/sales/{sale}/undoing", .sellAtTill, about: .anySchool) { try await till.undo($0) }
+        book.post("/canteen/till/scans", .sellAtTill, about: .anySchool, inputs: TillForm.scanInputs) {
+            try await till.scan($0)
+        }
+        book.post("/canteen/till/cash-sales", .sellAtTill, about: .anySchool, inputs: TillForm.cashInputs) {
+            try await till.sellForCash($0)
+        }
+        book.post("/canteen/till/sales/{sale}/undoing", .sellAtTill, about: .anySchool, inputs: TillForm.reason) {
+            try await till.undo($0)
+        }
         book.post("/canteen/till/choice", .sellAtTill, about: .anySchool) { try await till.choose($0) }
         book.page("/canteen/kitchen", .editMenu, about: .anySchool) { try await KitchenPage(for: $0, database) }
         book.form(
@@ -81,6 +89,7 @@ struct CanteenRoutes {
         let ofSchool = RouteSubject.school(parameter: "school")
         book.page("/canteen/schools/{school}/today", .seeSchoolToday, about: ofSchool) { try await SchoolMealsPage(for: $0, database) }
         book.page("/canteen/schools/{school}/today/line", .seeSchoolToday, about: ofSchool) { try await SchoolMealsLine(for: $0, database) }
+        TillsForm(database: database, outbox: outbox).add(to: &book)
         KitchenRoutes(database: database, outbox: outbox).add(to: &book)
         OfflineRoutes(database: database, outbox: outbox).add(to: &book)
         FederalRoutes(database: database, outbox: outbox).add(to: &book)

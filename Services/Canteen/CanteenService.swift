@@ -78,6 +78,7 @@ import Web
         .of(MenuPublished.self, revision: 2) { tx, after, limit in try MenuOfDay.published(after: after, limit: limit, in: tx) },
         .of(MenuDue.self) { tx, after, limit in try RemindOfMenu.told(after: after, limit: limit, in: tx) },
         .of(TillChanged.self) { tx, after, limit in try Till.told(after: after, limit: limit, in: tx) },
+        .of(CashSaleChanged.self) { try CashSale.told(after: $1, limit: $2, in: $0) },
         .of(MealCategoryChanged.self) { try MealCategory.told(after: $1, limit: $2, in: $0) },
         .of(MealEntitlementChanged.self) { try MealEntitlement.told(after: $1, limit: $2, in: $0) },
         .of(CompensationChanged.self) { try CompensationDue.told(after: $1, limit: $2, in: $0) },

@@ -56,6 +56,12 @@ enum WhatIsKept {
         KeptTable("menu_draft", about: [], merely: ["changed_by"], .kept("It is a menu; whoever wrote it is a number.")),
         KeptTable("order_rules", about: [], merely: ["set_by"], .kept("It says until when is ordered; whoever entered it is a number.")),
         ListTables.kept,
+        KeptTable(
+            "cash_sale", about: ["person_id"], merely: ["sold_by"], hides: ["basket", "portions"], isForGuardians: true,
+            .kept("A sale is a document of the school's books; it names nobody.")),
+        KeptTable(
+            "drawer_count", about: [], merely: ["cashier_id"],
+            .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("child_bans", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable(
             "sale", about: ["person_id"], merely: ["sold_by"], hides: ["basket", "portions", "benefit"], isForGuardians: true,

@@ -44,7 +44,7 @@ PAGES = {
                       "/journal/classes/{class}/register", "/journal/children/{child}/earlier-marks", "/journal/children/{child}/written-marks", "/journal/classes/{class}/missed", "/journal/classes/{class}/releases", "/journal/classes/{class}/papers", "/access/class-books"],
     "subjectTeacher": ["/", "/journal/gradebook", "/journal/report", "/access/my-books", "/ledger/my-account"],
     "accountant": ["/", "/ledger/desk", "/ledger/desk/receipts", "/ledger/settlement", "/ledger/cash-outs", "/canteen/categories", "/ledger/subsidies", "/ledger/certificates", "/canteen/sales"],
-    "cashier": ["/", "/canteen/till", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
+    "cashier": ["/", "/canteen/till", "/canteen/till?cash=1", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
     "kitchen": ["/", "/canteen/kitchen", "/canteen/kitchen/portions", "/canteen/kitchen/day", "/canteen/complaints"],
     "guard": ["/", "/access/inside", "/access/schools/{school}/cards", "/access/schools/{school}/cards?class={class}",
               "/access/schools/{school}/temporary-cards", "/access/children/{child}/cards",
@@ -65,7 +65,7 @@ PAGES = {
         "/notifier/applications", "/notifier/applications/{parent}"],
     "tutor": ["/"],
     "nurse": ["/"],
-    "operator": ["/", "/access/devices", "/identity/terminals", "/notifier/news/new"],
+    "operator": ["/", "/access/devices", "/canteen/tills", "/identity/terminals", "/notifier/news/new"],
     "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
                  "/notifier/messages/log", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
     "deputyHead": [

@@ -97,7 +97,8 @@ import Web
     func sections() {
         #expect(
             StaffSections.of([.curator]) == [
-                "timetable", "substitutions", "groups", "cards", "people", "invitations", "transfers", "arrivals", "devices", "staff", "meals",
+                "timetable", "substitutions", "groups", "cards", "people", "invitations", "transfers", "arrivals", "devices",
+                "tills", "staff", "meals",
                 "consents", "my-books", "my-account", "visitors", "roll-call", "early-leave", "orders", "year-change",
                 "leavers", "movement", "study",
             ])

@@ -146,8 +146,12 @@ extension World {
                 try SaveCategory(category: category).run(in: tx, outbox: Outbox(service: "canteen"))
                 try document.save(by: colleague, in: tx, outbox: Outbox(service: "canteen"))
             }
+            let till: UUID = try await database.transaction { tx in
+                try RegisterTill(school: world.school, name: "Буфет").run(in: tx, outbox: Outbox(service: "canteen")).tillID
+            }
             return { _ in
                 [
+                    "till": till,
                     "product": product, "ban": ban.id(of: world.child), "diet": diet, "sale": sale, "list": list, "complaint": complaint,
                     "category": category.id, "document": document.id, "school": world.school,
                 ]

@@ -47,8 +47,13 @@ struct WithdrawMenu {
         // Counted: asked whether one exists, the planner hopes for an early hit among all schools' sales.
         let isSold = try transaction.first(
             """
-            select count(*) > 0 from sale
-            where school_id = \(school) and day = \(day) and meal <> 'buffet' and state in ('pending', 'completed')
+            select count(*) > 0 from (
+                select id from sale
+                where school_id = \(school) and day = \(day) and meal <> 'buffet' and state in ('pending', 'completed')
+                union all
+                select id from cash_sale
+                where school_id = \(school) and day = \(day) and meal <> 'buffet' and undone_at is null
+            ) sold
             """, as: Bool.self)
         return isSold ?? false
     }

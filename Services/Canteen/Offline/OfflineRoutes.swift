@@ -20,6 +20,14 @@ struct OfflineRoutes {
         book.get("/canteen/till/supply", .sellAtTill, about: .anySchool) { try await sales.supply($0) }
         book.post("/canteen/till/offline-sales", .sellAtTill, about: .anySchool) { try await sales.settle($0) }
         book.page("/canteen/till/shift", .sellAtTill, about: .anySchool) { [database] in try await ShiftPage(for: $0, database) }
+        book.form(
+            "/canteen/till/shift", .sellAtTill, about: .anySchool, inputs: DrawerForm.inputs,
+            again: { [database] in try await ShiftPage(for: $0, database, errors: $1) }
+        ) { [database] in try await DrawerForm(database: database).count($0) }
+        let cash: OfflineCash = OfflineCash(database: database, outbox: outbox)
+        book.post("/canteen/till/offline-cash-sales", .sellAtTill, about: .anySchool) { try await cash.settle($0) }
+        let undoings: OfflineUndoings = OfflineUndoings(database: database, outbox: outbox)
+        book.post("/canteen/till/offline-undoings", .sellAtTill, about: .anySchool) { try await undoings.settle($0) }
         book.open(.get, "/canteen/till-worker.js") { _ in .bytes(try OfflineSales.worker(), type: "text/javascript; charset=utf-8") }
         book.device(.get, "/canteen/tills/self/supply", presented) { try await sales.supply($0) }
         book.device(.post, "/canteen/tills/self/offline-sales", presented) { try await sales.settle($0) }
@@ -41,6 +49,8 @@ struct OfflineSales {
             let soldAt: Date
             /// The meals of which the cashier confirmed a second portion.
             let secondPortions: Set<MealKind>?
+            /// Why the cashier took the sale back before it was sent.
+            let undoneBecause: String?
         }
 
         let sales: [Sold]
@@ -88,8 +98,10 @@ struct OfflineSales {
                 buyer: .person(sold.person), basket: Basket(lines: sold.items), kind: .personal, soldAt: sold.soldAt,
                 localSequence: sold.sequence, soldBy: by, secondPortions: sold.secondPortions)
             do {
+                let settle: SettleSale = SettleSale(
+                    sale: sale, prices: sold.prices, undoneBecause: sold.undoneBecause.flatMap(UndoSale.reason))
                 let settled = try await database.transaction { [outbox] in
-                    try SettleSale(sale: sale, prices: sold.prices).run(now: visit.now, in: $0, outbox: outbox)
+                    try settle.run(now: visit.now, in: $0, outbox: outbox)
                 }
                 results.append(.init(saleID: sold.saleID, isKept: settled.isKept, wrong: nil))
             } catch let refused as SellGoods.Refused {
@@ -111,7 +123,6 @@ struct OfflineSales {
             }
             return (school, till)
         }
-        guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
-        return (school, try TillPage.till(for: visit, school: school.id, in: tx))
+        return try TillForm.place(of: visit, in: tx)
     }
 }

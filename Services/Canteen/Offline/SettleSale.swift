@@ -16,6 +16,8 @@ struct SettleSale {
     let sale: SellGoods
     /// The id of the price list that the till sold by.
     let prices: UUID
+    /// Why the cashier took it back before it was sent: then it is stored as undone, and nothing is charged.
+    var undoneBecause: String?
 
     /// For how many days after a pupil's last one a till may still know him: a move can be entered with an earlier day.
     static let daysAfterMove: Int = 7
@@ -39,21 +41,25 @@ struct SettleSale {
         let person = try buyer(on: day, in: transaction)
         let meal = priced.meal?.rawValue ?? "buffet"
         let (had, meals) = try sale.servings(priced, of: person, on: day, isLate: true, in: transaction)
+        let state: Sale.State = undoneBecause == nil ? .pending : .undone
         let isNew =
             try transaction.execute(
                 """
                 insert into sale (id, school_id, till_id, till_name, local_sequence, person_id, kind, meal, amount_kopecks, items, basket,
-                    sold_by, sold_at, day, state, is_offline, portions, benefit)
+                    sold_by, sold_at, day, state, is_offline, portions, benefit, undone_because)
                 values (\(sale.saleID), \(sale.school), \(sale.till?.id), \(sale.till?.name ?? ""), \(sale.localSequence), \(person),
                     \(sale.kind.rawValue), \(meal), \(priced.amount), \(JSON(priced.items)), \(JSON(sale.basket.lines)), \(sale.soldBy),
-                    \(soldAt), \(day), 'pending', true, \(meals.storedPortions), \(meals.storedBenefit))
+                    \(soldAt), \(day), \(state.rawValue), true, \(meals.storedPortions), \(meals.storedBenefit),
+                    \(undoneBecause))
                 on conflict (id) do nothing
                 """) == 1
-        if !isNew {
+        if !isNew || state == .undone {
             guard let known = try Sale.locked(sale.saleID, in: transaction) else { throw NotYet("the sale is being written") }
             _ = try sale.same(known, person, in: transaction)
             let isOffline = try transaction.first("select is_offline from sale where id = \(sale.saleID)", as: Bool.self) ?? false
-            guard known.state == .refused, !isOffline else { return Settled(sale: known, isKept: known.state != .pending || isOffline) }
+            guard known.state == .refused, !isOffline, state != .undone else {
+                return Settled(sale: known, isKept: known.state != .pending || isOffline)
+            }
             // It was tried as the network went, and the till never heard that it was refused: the child has eaten all the same.
             try transaction.execute(
                 """

@@ -13,19 +13,27 @@ struct BookedDay: Sendable, Equatable {
     let until: Date
     /// The sum of Ledger's answers to single charges, up to the same moment.
     let told: Money
+    /// The day's cash sales in Ledger's books; nil from a Ledger that does not book them yet.
+    var cash: Money?
 
     var difference: Money { amount - told }
+
+    /// Returns by how much the booked cash exceeds the cash sales that had arrived by then; zero if Ledger does not say.
+    func cashDifference(from sales: [CashSale]) -> Money {
+        let standing: [CashSale] = sales.filter { $0.receivedAt < until && ($0.undoingReceivedAt ?? until) >= until }
+        return cash.map { $0 - standing.map(\.amount).total } ?? .zero
+    }
 
     /// Returns a day's totals; nil until Ledger has published one for the day.
     static func of(_ school: UUID, on day: Day, in zone: SchoolZone, _ transaction: borrowing Transaction) throws -> BookedDay? {
         guard
-            let (sales, amount, until) = try transaction.first(
-                "select sales, amount_kopecks, until from booked_day where school_id = \(school) and day = \(day)",
-                as: Int.self, Money.self, Date.self)
+            let (sales, amount, until, cash) = try transaction.first(
+                "select sales, amount_kopecks, until, cash_kopecks from booked_day where school_id = \(school) and day = \(day)",
+                as: Int.self, Money.self, Date.self, Money?.self)
         else { return nil }
         let told = try transaction.first(
             "select coalesce(sum(t.amount), 0)::bigint from (\(Self.told(school, on: day, until: until, in: zone))) as t", as: Money.self)
-        return BookedDay(sales: sales, amount: amount, until: until, told: told ?? .zero)
+        return BookedDay(sales: sales, amount: amount, until: until, told: told ?? .zero, cash: cash)
     }
 
     /// Returns a query of the charges that, by Ledger's answers, were posted on a day before `until`.
@@ -49,10 +57,11 @@ struct BookedDay: Sendable, Equatable {
         let booked = heard.event
         try transaction.execute(
             """
-            insert into booked_day as known (school_id, day, sales, amount_kopecks, until, version)
-            values (\(booked.schoolID), \(booked.day), \(booked.count), \(booked.amount), \(booked.until), \(heard.version))
+            insert into booked_day as known (school_id, day, sales, amount_kopecks, until, version, cash_kopecks)
+            values (\(booked.schoolID), \(booked.day), \(booked.count), \(booked.amount), \(booked.until), \(heard.version),
+                \(booked.cash))
             on conflict (school_id, day) do update set sales = excluded.sales, amount_kopecks = excluded.amount_kopecks,
-                until = excluded.until, version = excluded.version
+                until = excluded.until, version = excluded.version, cash_kopecks = excluded.cash_kopecks
             where excluded.version > known.version
             """)
     }

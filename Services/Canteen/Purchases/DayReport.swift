@@ -64,6 +64,8 @@ struct DayReport: Sendable, Equatable {
     let places: [OfPlace]
     let differences: [Difference]
     let missing: [Missing]
+    /// The part of `places` that staff bought.
+    let ofStaff: OfPlace
 
     init(school: UUID, day: Day, in transaction: borrowing Transaction) throws {
         let sales = try Self.sales(school, on: day, in: transaction)
@@ -102,6 +104,10 @@ struct DayReport: Sendable, Equatable {
         self.differences = Self.joined(differences, try BookedCharges.differences(school, on: day, in: zone, transaction))
         // Tills by their names, and the classes after them.
         self.places = places.values.sorted { ($0.place == nil ? 1 : 0, $0.place ?? "") < ($1.place == nil ? 1 : 0, $1.place ?? "") }
+        let bought: [SaleWithCharge] = sales.filter {
+            $0.isOfStaff && $0.soldOn == day && $0.state == Sale.State.completed.rawValue
+        }
+        ofStaff = OfPlace(place: nil, count: bought.count, sold: bought.map(\.amount).total)
         missing = try Self.missingNumbers(school, on: day, in: transaction)
     }
 
@@ -113,7 +119,7 @@ struct DayReport: Sendable, Equatable {
         try transaction.records(
             """
             select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
-                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
+                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks, \(Sale.isOfStaff) as is_staff
             from sale s left join lateral (
                 select state, charged_on, charged_kopecks from attempt
                 where sale_id = s.id and s.state = 'completed' and state in ('accepted', 'withdrawing') offset 0
@@ -223,6 +229,7 @@ private struct SaleWithCharge: Record {
     let attemptState: String?
     let chargedOn: Day?
     let charged: Money?
+    let isOfStaff: Bool
 
     init(row: DatabaseRow) throws {
         id = try row["id"]
@@ -235,5 +242,6 @@ private struct SaleWithCharge: Record {
         attemptState = try row["attempt_state"]
         chargedOn = try row["charged_on"]
         charged = try row["charged_kopecks"]
+        isOfStaff = try row["is_staff"]
     }
 }

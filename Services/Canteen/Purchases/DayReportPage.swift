@@ -41,6 +41,16 @@ struct DayReportPage: Page {
         let address: String?
     }
 
+    /// A cashier's cash of the day.
+    struct Cash: Encodable, Sendable, Equatable {
+        let cashier: String
+        /// How many cash sales, and their sum.
+        let taken: String
+        /// How the count of her drawer came out.
+        let words: String
+        let isRight: Bool
+    }
+
     /// Chooses among the schools of a user who works at several.
     static let school: Input<UUID> = .identifier("school")
     static let query: any Inputs = CanteenInputs.day.and(school).and(Input.saved)
@@ -52,9 +62,15 @@ struct DayReportPage: Page {
     let rows: [Row]
     let hasRows: Bool
     let total: Row
-    /// The rows below the total on a day with refunds: their sum, and what is left.
+    /// The rows below the total on a day with refunds or cash: their sums, and the takings.
     let afterRefunds: [Row]
-    /// The day's takings: what was sold, less refunds.
+    /// The part of the total that staff bought.
+    let staff: Row?
+    let drawers: [Cash]
+    /// A sentence on the day's cash in Ledger's books.
+    let cashBooked: String?
+    let isCashBookedOtherwise: Bool
+    /// The day's takings: what was sold, less refunds, with the cash.
     let takings: String
     let refunds: [Difference]
     let differences: [Difference]
@@ -94,18 +110,16 @@ extension DayReportPage {
             visit.tr("Altogether"), report.places.reduce(0) { $0 + $1.count }, report.places.map(\.sold).total,
             report.places.map(\.charged).total, visit)
         let refunded = report.differences.compactMap(\.kind.refund)
-        let left = report.places.map(\.sold).total - refunded.total
+        let cashSales: [CashSale] = read.drawers.flatMap(\.standing)
+        let left = report.places.map(\.sold).total - refunded.total + cashSales.map(\.amount).total
         takings = visit.format.money(left)
-        func line(_ place: String, _ count: Int, _ sum: Money, _ words: String) -> Row {
-            Row(place: place, count: count, sold: visit.format.money(sum), charged: visit.format.money(sum), difference: nil, words: words)
-        }
-        afterRefunds =
-            refunded.isEmpty
-            ? []
-            : [
-                line(visit.tr("Refunded"), refunded.count, -refunded.total, visit.trn(refunded.count, "%d sale", "%d sales")),
-                line(visit.tr("The day's takings"), total.count, left, visit.tr("sold, less refunded")),
-            ]
+        afterRefunds = Self.toTakings(left, sales: total.count, refunded: refunded, cash: cashSales, visit)
+        let ofStaff: DayReport.OfPlace = report.ofStaff
+        staff = ofStaff.count == 0 ? nil : Self.line(visit.tr("of which staff"), ofStaff.count, ofStaff.sold, visit)
+        drawers = read.drawers.map { Self.cash(in: $0, read, visit) }
+        let cashDifference: Money = bookedDay?.cashDifference(from: read.drawers.flatMap(\.sales)) ?? .zero
+        isCashBookedOtherwise = cashDifference != .zero
+        cashBooked = bookedDay?.cash.flatMap { Self.words(forBookedCash: $0, differingBy: cashDifference, visit) }
         let isNamed = permission == .sellAtTill
         let listed = report.differences.map {
             (isRefund: $0.kind.refund != nil, row: Self.listed($0, read, isNamed: isNamed, visit))
@@ -127,7 +141,9 @@ extension DayReportPage {
                 ? visit.tr("%@ more are booked than the canteen has been told of.", visit.format.money(unheardOf))
                 : visit.tr("%@ less are booked than the canteen has been told of.", visit.format.money(-unheardOf))
         books = read.keepsBooks ? Routes.address("/ledger/settlement", query: ["month": String(day.iso.prefix(7))]) : nil
-        isRight = hasRows && differences.isEmpty && missing.isEmpty && repeated.isEmpty && unheard == nil
+        isRight =
+            hasRows && differences.isEmpty && missing.isEmpty && repeated.isEmpty && unheard == nil
+            && cashDifference == .zero
         nothing = .empty(
             visit.tr("Nothing was sold on this day"), visit.tr("What tills and classes sell appears here, beside what was charged."))
     }
@@ -137,13 +153,49 @@ extension DayReportPage {
         Routes.address("/canteen/sales", query: ["day": day, "school": school, "saved": isSaved ? 1 : nil])
     }
 
+    private static func line(_ place: String, _ count: Int, _ sum: Money, words: String? = nil, _ visit: Visit) -> Row {
+        Row(
+            place: place, count: count, sold: visit.format.money(sum), charged: visit.format.money(sum), difference: nil,
+            words: words ?? visit.trn(count, "%d sale", "%d sales"))
+    }
+
+    /// Returns the rows that lead from the total of the accounts to the takings; none if these are the same.
+    private static func toTakings(_ takings: Money, sales: Int, refunded: [Money], cash: [CashSale], _ visit: Visit) -> [Row] {
+        var rows: [Row] = []
+        if !refunded.isEmpty { rows.append(line(visit.tr("Refunded"), refunded.count, -refunded.total, visit)) }
+        if !cash.isEmpty { rows.append(line(visit.tr("In cash"), cash.count, cash.map(\.amount).total, visit)) }
+        let words: String = cash.isEmpty ? visit.tr("sold, less refunded") : visit.tr("from accounts and in cash")
+        return rows.isEmpty ? [] : rows + [line(visit.tr("The day's takings"), sales + cash.count, takings, words: words, visit)]
+    }
+
+    private static func cash(in drawer: Drawer, _ read: Reading, _ visit: Visit) -> Cash {
+        let undone: Int = drawer.sales.count - drawer.standing.count
+        let parts: [String?] = [
+            visit.trn(drawer.standing.count, "%d sale", "%d sales"), visit.format.money(drawer.taken),
+            undone == 0 ? nil : visit.tr("taken back: %@", undone),
+        ]
+        return Cash(
+            cashier: read.cashiers[drawer.cashier]?.name.initials ?? visit.tr("Cashier"),
+            taken: parts.compactMap(\.self).joined(separator: " · "), words: drawer.words(visit), isRight: drawer.isRight)
+    }
+
+    private static func words(forBookedCash cash: Money, differingBy difference: Money, _ visit: Visit) -> String? {
+        guard difference == .zero else {
+            return visit.tr(
+                "Cash in the books: %@, but the tills had taken %@ by then.", visit.format.money(cash),
+                visit.format.money(cash - difference))
+        }
+        return cash == .zero ? nil : visit.tr("Cash in the books: %@.", visit.format.money(cash))
+    }
+
     private static func repeated(_ one: RepeatedMeal, _ read: Reading, isNamed: Bool, _ visit: Visit) -> Repeated {
         let child: ChildRecord? = read.children[one.sale.personID]
+        let who: String? = isNamed ? child.map { BuyerNames.words(for: $0, visit) } : read.account(of: one.sale.personID, visit)
         let sales: [String] = [one.kept, one.sale].sorted { $0.soldAt < $1.soldAt }.map {
             "\(visit.format.time($0.soldAt)), \(name(of: $0.tillName, visit))"
         }
         return Repeated(
-            who: child.map { isNamed ? FindBuyer.owner($0) : visit.tr("account %@", $0.accountNumber) } ?? "", meal: one.meal,
+            who: who ?? "", meal: one.meal,
             words: "\(visit.tr(one.meal.title)): \(sales.joined(separator: " · "))", price: visit.format.money(one.price),
             isReturnable: one.isReturnable,
             address: read.keepsBooks
@@ -170,7 +222,7 @@ extension DayReportPage {
         _ one: DayReport.Difference, _ read: Reading, isNamed: Bool, _ visit: Visit
     ) -> Difference {
         let child = read.children[one.person]
-        let account = child.map { visit.tr("account %@", $0.accountNumber) }
+        let account = read.account(of: one.person, visit)
         let place: [String?] = [
             one.soldAt.map { visit.format.time($0) }, one.soldAt == nil ? nil : name(of: one.place, visit),
             isNamed ? account : nil,
@@ -179,9 +231,11 @@ extension DayReportPage {
         let charged = one.charged.map { visit.tr("charged %@", visit.format.money($0)) } ?? visit.tr("not charged")
         let words = one.kind == .takenBack && one.place == nil ? visit.tr("being taken back") : one.kind.words(visit)
         // What waits for its answer is no purchase yet, and those of a pupil who has moved have gone with him.
-        let isPurchase = read.seesPurchases && child?.schoolID == read.school.id && one.kind != .notAnswered && one.kind != .notHeard
+        let isPurchase =
+            read.seesPurchases && child?.schoolID == read.school.id && child?.isStaff == false
+            && one.kind != .notAnswered && one.kind != .notHeard
         return Difference(
-            who: (isNamed ? child.map(FindBuyer.owner) : account) ?? "",
+            who: (isNamed ? child.map { BuyerNames.words(for: $0, visit) } : account) ?? "",
             what: place.compactMap(\.self).joined(separator: " · "), sums: one.kind.refund == nil ? "\(sold) · \(charged)" : sold,
             words: words,
             path: isPurchase ? one.sale.map { Routes.address("/canteen/children/{child}/purchases/{sale}", one.person, $0) } : nil)
@@ -209,6 +263,10 @@ private struct Reading: Sendable {
     let report: DayReport
     let repeated: [RepeatedMeal]
     let children: [UUID: ChildRecord]
+    /// The account numbers of the staff among the buyers.
+    let staffAccounts: [StaffAccount]
+    let drawers: [Drawer]
+    let cashiers: [UUID: PersonRecord]
     let booked: BookedDay?
     let keepsBooks: Bool
     let seesPurchases: Bool
@@ -221,7 +279,7 @@ private struct Reading: Sendable {
         let report = try DayReport(school: school.id, day: day, in: tx)
         let repeated = try RepeatedMeal.waiting(at: school.id, on: day, in: tx)
         let people = Set(report.differences.map(\.person) + repeated.map(\.sale.personID))
-        let children = try Directory.children(Array(people), in: tx)
+        let children = try BuyerNames.of(Array(people), at: school.id, in: tx)
         let decided = try [Permission.topUpAtDesk, .seePurchases].map {
             try Directory.decide(visit.viewer, $0, about: .school(school.id), on: visit.today, in: tx)
         }
@@ -229,10 +287,19 @@ private struct Reading: Sendable {
         self.day = day
         self.report = report
         self.repeated = repeated
-        self.children = Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        self.children = children
+        staffAccounts = try StaffAccount.of(people.filter { children[$0]?.isStaff != false }, in: tx)
+        drawers = try Drawer.all(at: school.id, on: day, in: tx)
+        cashiers = try Directory.people(drawers.map(\.cashier), in: tx)
         booked = try BookedDay.of(school.id, on: day, in: school.zone, tx)
         keepsBooks = decided[0] == .allowed
         seesPurchases = decided[1] == .allowed
+    }
+
+    /// «счёт 0270000001».
+    func account(of person: UUID, _ visit: Visit) -> String? {
+        let number: String? = staffAccounts.first { $0.person == person }?.number ?? children[person]?.accountNumber
+        return number.map { visit.tr("account %@", $0) }
     }
 }
 

@@ -31,6 +31,9 @@ struct ShiftGoods: Sendable {
         /// The part that the budget paid, less what was refunded to the budget.
         let budget: Money
         let waiting: Int
+        /// The parts that were paid in cash, and from the accounts of staff; the second less refunds.
+        let cash: Money
+        let staff: Money
     }
 
     static let query = Query()
@@ -54,8 +57,12 @@ struct ShiftGoods: Sendable {
         let sales: SQL = """
             select id, state, items, portions, amount_kopecks, \(Sale.corrected("budget_kopecks")) as budget_kopecks, case
                 when class_id is not null then 'classes' when \(isOfAllTills) or sold_by = \(visit.viewer.personID) then 'own' else 'others'
-            end as source
-            from sale where school_id = \(school.id) and day = \(day) and state in ('pending', 'completed')
+            end as source, false as is_cash, \(Sale.isOfStaff) as is_staff
+            from sale s where school_id = \(school.id) and day = \(day) and state in ('pending', 'completed')
+            union all
+            select id, 'completed', items, portions, amount_kopecks, 0,
+                case when \(isOfAllTills) or sold_by = \(visit.viewer.personID) then 'own' else 'others' end, true, false
+            from cash_sale where school_id = \(school.id) and day = \(day) and undone_at is null
             """
         lines = try tx.records(
             """
@@ -75,7 +82,10 @@ struct ShiftGoods: Sendable {
             """
             select s.source, coalesce(sum(s.amount_kopecks) filter (where s.state = 'completed'), 0)::bigint as sold,
                 coalesce(sum(back.amount), 0)::bigint as refunded, count(*) filter (where s.state = 'pending') as waiting,
-                coalesce(sum(s.budget_kopecks - coalesce(back.budget, 0)) filter (where s.state = 'completed'), 0)::bigint as budget
+                coalesce(sum(s.budget_kopecks - coalesce(back.budget, 0)) filter (where s.state = 'completed'), 0)::bigint as budget,
+                coalesce(sum(s.amount_kopecks) filter (where s.is_cash), 0)::bigint as cash,
+                coalesce(sum(s.amount_kopecks - coalesce(back.amount, 0))
+                    filter (where s.state = 'completed' and s.is_staff), 0)::bigint as staff
             from (\(sales)) s
             cross join lateral (
                 select sum(r.amount_kopecks) as amount, sum(r.budget_kopecks) as budget
@@ -84,7 +94,9 @@ struct ShiftGoods: Sendable {
             group by s.source
             """
         ) { row in
-            try Source(name: row["source"], sold: row["sold"], refunded: row["refunded"], budget: row["budget"], waiting: row["waiting"])
+            try Source(
+                name: row["source"], sold: row["sold"], refunded: row["refunded"], budget: row["budget"],
+                waiting: row["waiting"], cash: row["cash"], staff: row["staff"])
         }
         cashier = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? ""
         (self.school, self.day, self.today, self.isOfAllTills) = (school, day, today, isOfAllTills)
@@ -99,12 +111,17 @@ struct ShiftGoods: Sendable {
     func sums(_ visit: Visit) -> [(title: String, amount: Money)] {
         func net(_ name: String) -> Money { sources.filter { $0.name == name }.map { $0.sold - $0.refunded }.total }
         func unlessZero(_ title: String, _ amount: Money) -> [(title: String, amount: Money)] { amount == .zero ? [] : [(title, amount)] }
+        func parts(of some: [Source]) -> [(title: String, amount: Money)] {
+            unlessZero(visit.tr("of which from the budget"), some.map(\.budget).total)
+                + unlessZero(visit.tr("of which in cash"), some.map(\.cash).total)
+                + unlessZero(visit.tr("of which from staff's accounts"), some.map(\.staff).total)
+        }
         var sums = unlessZero(visit.tr("Refunded"), -sources.filter { $0.name == "own" }.map(\.refunded).total)
         sums.append((isOfAllTills ? visit.tr("Takings of the tills") : visit.tr("Takings of the shift"), net("own")))
-        sums += unlessZero(visit.tr("of which from the budget"), sources.filter { $0.name == "own" }.map(\.budget).total)
+        sums += parts(of: sources.filter { $0.name == "own" })
         sums += unlessZero(visit.tr("Other cashiers and tills"), net("others")) + unlessZero(visit.tr("With the classes"), net("classes"))
         sums.append((visit.tr("The day's takings"), takings))
-        return sums + unlessZero(visit.tr("of which from the budget"), sources.map(\.budget).total)
+        return sums + parts(of: sources)
     }
 
     /// Returns a notice counting the report's sales that Ledger has not answered; nil if there are none.

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -52,6 +53,10 @@ struct Sale: Sendable, Equatable {
             \(corrected("subsidy_kopecks")) as subsidy_kopecks
         from sale
         """
+
+    /// The condition that a member of staff bought the sale `s`, even one who has left since.
+    static let isOfStaff: SQL =
+        "((select true from \(Directory.adults) adult where adult.person_id = s.person_id) is not null)"
 
     /// A column of the sale in scope, with what its corrections have added.
     static func corrected(_ column: SQL) -> SQL {

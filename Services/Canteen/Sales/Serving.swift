@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A meal that a child has been given and charged for, at a till or with his class.
+/// A meal that a child has been given and charged for, at a till or with his class, or has paid in cash with his card shown.
 ///
 /// Tills and the class's list of who ate both derive servings from the sales, so each sees the other's charges.
 struct Serving: Sendable, Equatable {
@@ -45,7 +45,12 @@ struct Serving: Sendable, Equatable {
                 and (s.state = 'completed'
                     or s.state = 'pending' and exists (select from attempt a where a.sale_id = s.id and a.state = 'asked'))
                 and \(counts)
-            order by s.sold_at, s.id
+            union all
+            select c.id, c.person_id, c.meal, c.items, c.sold_at, c.till_name, false, array[]::text[]
+            from unnest(\(Set(children).sorted())) as child (id)
+            cross join lateral (select * from cash_sale where person_id = child.id and day = \(day) offset 0) c
+            where c.meal <> 'buffet' and c.undone_at is null
+            order by sold_at, id
             """
         ) { row in
             let sale: UUID = try row["id"]

@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -31,6 +29,32 @@ struct TillPage: Page {
     struct SecondPortion: Encodable, Sendable, Equatable {
         /// What the button that confirms it sends.
         let meals: String
+        /// Whether the bill was to be paid in cash.
+        let isCash: Bool
+    }
+
+    /// A meal of today that a card alone can buy.
+    struct ScanMeal: Encodable, Sendable, Equatable {
+        let meal: MealKind
+        let title: String
+        /// The minute of the day until which it is the meal of the hour.
+        let endsAt: Int
+    }
+
+    /// Whom and what the page shows after a form.
+    struct Shown: Sendable {
+        /// Nil to read the buyer from the address.
+        var card: String?
+        var person: UUID?
+        var isGuest: Bool = false
+        var typed: Form?
+        /// What stands on the bill before anything is touched.
+        var proposed: UUID?
+        var paid: String?
+        /// The sale that was paid just now.
+        var sold: UUID?
+        var refused: String?
+        var secondPortion: SecondPortion?
     }
 
     struct Tile: Encodable, Sendable, Equatable {
@@ -66,7 +90,7 @@ struct TillPage: Page {
         let address: String
     }
 
-    /// The cashier's last sale, while he can take it back.
+    /// One of the cashier's latest sales, while she can take it back.
     struct LastSale: Encodable, Sendable, Equatable {
         let words: String
         let action: String
@@ -80,6 +104,8 @@ struct TillPage: Page {
         let meals: String
         /// Milliseconds since 1970.
         let soldAt: Int64
+        let time: String
+        let isCash: Bool
     }
 
     struct TillChoice: Encodable, Sendable, Equatable {
@@ -101,7 +127,14 @@ struct TillPage: Page {
     let cardField: Field
     let matches: [Match]
     let hasMatches: Bool
+    /// The first of `recent`.
     let last: LastSale?
+    let recent: [LastSale]
+    let scanMeals: [ScanMeal]
+    /// Whether the buyer has no card and pays in cash.
+    let isGuest: Bool
+    /// The cash that was typed into a bill which has come back.
+    let given: String
     let buyer: Buyer?
     /// Kopecks that can be spent as last heard; empty when nothing is known.
     let balanceKopecks: String
@@ -115,6 +148,8 @@ struct TillPage: Page {
     let most: Int
     /// How the last sale ended, to be read aloud.
     let paid: String?
+    /// Whose sale that was, and of what.
+    let paidFor: String?
     let refused: String?
     let isEmpty: Bool
     let isWaiting: Bool
@@ -124,46 +159,14 @@ extension TillPage {
     /// The cookie in which a browser keeps which till it is.
     static let cookie = "__Host-till"
 
-    init(
-        for visit: Visit, _ database: Database, card: String? = nil, person: UUID? = nil, typed: Form? = nil, paid: String? = nil,
-        refused: String? = nil, secondPortion: SecondPortion? = nil
-    ) async throws {
-        let code = (card ?? visit.query(BuyerInputs.card) ?? "").trimmingCharacters(in: .whitespaces)
-        let chosen = person ?? (card == nil ? visit.query(BuyerInputs.person) : nil)
-        let read = try await database.read { tx -> Reading in
-            guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
-            let day = school.zone.day(of: visit.now)
-            var child: ChildRecord?
-            var matches: [ChildRecord] = []
-            var hint: AccountHint?
-            var banned: [UUID] = []
-            var own: [UUID] = []
-            var diets: [Diet] = []
-            var servings: [Serving] = []
-            var blocked: ChildRecord?
-            let served = try MenuOfDay.served(school: school.id, day: day, in: tx)
-            switch try chosen.map({ try FindBuyer.person($0, school: school.id, in: tx) })
-                ?? (code.isEmpty ? .nobody : FindBuyer.find(code, school: school.id, in: tx))
-            {
-            case .one(let found):
-                child = found
-                hint = try AccountHint.of(found.id, on: day, in: tx)
-                banned = try TillAPI.banned(for: found.id, school: school.id, in: tx)
-                own = try Eater.of(found, on: day, in: tx).meals(of: served).map(\.id)
-                diets = try Diet.of([found.id], on: day, in: tx)[found.id] ?? []
-                servings = try Serving.of([found.id], on: day, in: tx)[found.id] ?? []
-            case .blocked(let owner): blocked = owner
-            case .several(let found): matches = found
-            case .nobody: break
-            }
-            let last = try UndoSale.last(of: visit.viewer.personID, in: tx, at: visit.now)
-            return Reading(
-                child: child, matches: matches, last: last, lastBuyer: try last.flatMap { try Directory.child($0.personID, in: tx) }, hint: hint,
-                banned: Set(banned), own: own, diets: diets, served: served, items: try TillAPI.items(school: school.id, day: day, in: tx),
-                tills: try Till.all(of: school.id, in: tx), till: try Self.till(for: visit, school: school.id, in: tx),
-                servings: servings, blocked: blocked, products: try diets.isEmpty ? [] : Product.all(of: school.id, in: tx),
-                covers: try child.flatMap { try Coverage.of($0.id, at: school.id, on: day, in: tx) }?.offers ?? [])
-        }
+    /// Opens a bill for a buyer without a card.
+    static let guest = Input.tick("cash", value: "1")
+
+    init(for visit: Visit, _ database: Database, _ shown: Shown = Shown()) async throws {
+        let code = (shown.card ?? visit.query(BuyerInputs.card) ?? "").trimmingCharacters(in: .whitespaces)
+        let chosen = shown.person ?? (shown.card == nil ? visit.query(BuyerInputs.person) : nil)
+        let read = try await database.read { try Self.read(code, chosen, visit, in: $0) }
+        let isGuest = code.isEmpty && chosen == nil && (shown.isGuest || shown.card == nil && visit.isAsked(Self.guest))
         title = visit.tr("Till")
         till = read.till?.name ?? visit.tr("Till")
         tills = read.tills.map { TillChoice(id: $0.id.text, name: $0.name, isChosen: $0.id == read.till?.id) }
@@ -172,20 +175,17 @@ extension TillPage {
         self.person = read.child?.id.text ?? ""
         matches = read.matches.map {
             Match(
-                name: $0.listedName, className: $0.className?.text ?? "",
+                name: $0.listedName, className: BuyerNames.group(of: $0, visit),
                 address: Routes.address("/canteen/till", query: ["person": $0.id]))
         }
         hasMatches = !matches.isEmpty
-        last = read.last.map { sale in
-            LastSale(
-                // A slip may be the goods or the child.
-                words: [read.lastBuyer?.name?.listed, sale.items.map(\.name).joined(separator: ", "), visit.format.money(sale.amount)]
-                    .compactMap(\.self).joined(separator: ", "),
-                action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id), saleID: sale.id.text, person: sale.personID.text,
-                kopecks: sale.amount.kopecks, budgetKopecks: sale.fromBudget.kopecks, day: sale.day.iso,
-                meals: Serving.meals(among: sale.items).map(\.rawValue).sorted().joined(separator: " "),
-                soldAt: Int64(sale.soldAt.timeIntervalSince1970 * 1000))
-        }
+        recent = read.recent.map { LastSale($0, read.recentBuyers, visit) }
+        last = recent.first
+        paidFor = read.recent.first { $0.id == shown.sold }.map { LastSale.subject(of: $0, read.recentBuyers, visit) }
+        scanMeals = MealKind.allCases.filter { kind in read.served.contains { $0.meal.kind == kind } }
+            .map { ScanMeal(meal: $0, title: visit.tr($0.title), endsAt: $0.usualEnd) }
+        self.isGuest = isGuest
+        given = FormRenderer(for: visit, typed: shown.typed).text(TillForm.given)
         let unknown =
             read.blocked.map { visit.tr("This card is blocked. It belongs to: %@", FindBuyer.owner($0)) }
             ?? visit.tr("Nobody of this school has this card")
@@ -193,19 +193,55 @@ extension TillPage {
             "card", visit.tr("Card"), value: read.child == nil ? code : "",
             hint: visit.tr("Forgotten? Type the surname or the account number."),
             wrong: code.isEmpty || read.child != nil || !read.matches.isEmpty ? nil : unknown, autocomplete: "off",
-            isRequired: true, isFocused: read.child == nil)
-        buyer = read.child.map { Buyer($0, read.hint, read.diets, read.servings, visit) }
+            isRequired: true, isFocused: read.child == nil && !isGuest)
+        buyer = read.child.map { Buyer($0, read.hint, read.diets, read.servings, visit) } ?? (isGuest ? .guest(visit) : nil)
         balanceKopecks = read.hint.map { "\($0.free.kopecks)" } ?? ""
         limitKopecks = read.hint?.limitLeft.map { "\($0.kopecks)" } ?? ""
         covers = read.covers
-        self.secondPortion = secondPortion
+        secondPortion = shown.secondPortion
         saleID = UUID.v7(at: visit.now).text
-        shelves = Self.shelves(read, typed, visit)
+        shelves = Self.shelves(read, shown, visit)
         most = Basket.mostOfOne
         isEmpty = read.items.isEmpty
-        isWaiting = read.child == nil && !read.items.isEmpty
-        self.paid = paid
-        self.refused = refused
+        isWaiting = buyer == nil && !read.items.isEmpty
+        paid = shown.paid
+        refused = shown.refused
+    }
+
+    private static func read(_ code: String, _ chosen: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws -> Reading {
+        let (school, till) = try TillForm.place(of: visit, in: tx)
+        let day = school.zone.day(of: visit.now)
+        var child: ChildRecord?
+        var matches: [ChildRecord] = []
+        var hint: AccountHint?
+        var banned: [UUID] = []
+        var own: [UUID] = []
+        var diets: [Diet] = []
+        var servings: [Serving] = []
+        var blocked: ChildRecord?
+        let served = try MenuOfDay.served(school: school.id, day: day, in: tx)
+        switch try chosen.map({ try FindBuyer.person($0, school: school.id, in: tx) })
+            ?? (code.isEmpty ? .nobody : FindBuyer.find(code, school: school.id, in: tx))
+        {
+        case .one(let found):
+            child = found
+            hint = try AccountHint.of(found.id, on: day, in: tx)
+            banned = try TillAPI.banned(for: found.id, school: school.id, in: tx)
+            own = try Eater.of(found, on: day, in: tx).meals(of: served).map(\.id)
+            diets = try Diet.of([found.id], on: day, in: tx)[found.id] ?? []
+            servings = try Serving.of([found.id], on: day, in: tx)[found.id] ?? []
+        case .blocked(let owner): blocked = owner
+        case .several(let found): matches = found
+        case .nobody: break
+        }
+        let recent = try RecentSale.of(visit.viewer.personID, at: visit.now, in: tx)
+        return Reading(
+            child: child, matches: matches, recent: recent,
+            recentBuyers: try BuyerNames.of(recent.compactMap(\.person), at: school.id, in: tx), hint: hint,
+            banned: Set(banned), own: own, diets: diets, served: served, items: try TillAPI.items(school: school.id, day: day, in: tx),
+            tills: try Till.all(of: school.id, in: tx), till: till,
+            servings: servings, blocked: blocked, products: try diets.isEmpty ? [] : Product.all(of: school.id, in: tx),
+            covers: try child.flatMap { try Coverage.of($0.id, at: school.id, on: day, in: tx) }?.offers ?? [])
     }
 
     /// The till that this browser said it is, else the school's first by name.
@@ -216,8 +252,8 @@ extension TillPage {
     }
 
     /// The child's own meals, then the buffet; what others eat comes last.
-    private static func shelves(_ read: Reading, _ typed: Form?, _ visit: Visit) -> [Shelf] {
-        let form = FormRenderer(for: visit, typed: typed)
+    private static func shelves(_ read: Reading, _ shown: Shown, _ visit: Visit) -> [Shelf] {
+        let form = FormRenderer(for: visit, typed: shown.typed)
         func tile(_ item: TillAPI.Goods.Item, _ name: String) -> Tile {
             let isBanned = read.banned.contains(item.item)
             let isMeal = read.served.contains { $0.id == item.item }
@@ -226,7 +262,7 @@ extension TillPage {
             return Tile(
                 item: item.item.text, name: name, price: visit.format.money(item.price), kopecks: item.price.kopecks,
                 // What may not be sold leaves the bill, so that the rest can be paid at once.
-                quantity: isBanned ? "" : form.text(TillForm.quantity.row(item.item.text)),
+                quantity: isBanned ? "" : form.text(TillForm.quantity.row(item.item.text), item.item == shown.proposed ? 1 : nil),
                 ban: isBanned ? visit.tr("banned by the parents") : nil, care: care(for: item, read, visit),
                 unchecked: unchecked(in: item, read, visit),
                 served: isServed ? visit.tr("already had today") : nil, coveredMeal: isCovered ? item.group : nil)
@@ -268,8 +304,8 @@ extension TillPage {
     private struct Reading: Sendable {
         let child: ChildRecord?
         let matches: [ChildRecord]
-        let last: Sale?
-        let lastBuyer: ChildRecord?
+        let recent: [RecentSale]
+        let recentBuyers: [UUID: ChildRecord]
         let hint: AccountHint?
         let banned: Set<UUID>
         /// The child's own meals, in the order of the day.
@@ -288,11 +324,37 @@ extension TillPage {
     }
 }
 
+extension TillPage.LastSale {
+    fileprivate init(_ sale: RecentSale, _ buyers: [UUID: ChildRecord], _ visit: Visit) {
+        let sum = visit.format.money(sale.amount)
+        self.init(
+            words: "\(Self.subject(of: sale, buyers, visit)), \(sale.isCash ? visit.tr("%@ in cash", sum) : sum)",
+            action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id), saleID: sale.id.text,
+            person: sale.person?.text ?? "", kopecks: sale.amount.kopecks, budgetKopecks: sale.fromBudget.kopecks,
+            day: sale.day.iso, meals: Serving.meals(among: sale.items).map(\.rawValue).sorted().joined(separator: " "),
+            soldAt: Int64(sale.soldAt.timeIntervalSince1970 * 1000), time: visit.format.time(sale.soldAt),
+            isCash: sale.isCash)
+    }
+
+    /// Who bought what: a slip may be the goods or the child.
+    fileprivate static func subject(of sale: RecentSale, _ buyers: [UUID: ChildRecord], _ visit: Visit) -> String {
+        let who = sale.person.map { buyers[$0].map { BuyerNames.words(for: $0, visit) } } ?? visit.tr("Without a card")
+        let goods = sale.items.map { $0.quantity == 1 ? $0.name : "\($0.name) × \($0.quantity)" }
+        return [who, goods.joined(separator: ", ")].compactMap(\.self).joined(separator: ": ")
+    }
+}
+
 extension TillPage.Buyer {
+    fileprivate static func guest(_ visit: Visit) -> TillPage.Buyer {
+        TillPage.Buyer(
+            name: visit.tr("Without a card"), className: visit.tr("pays in cash"), accent: "sea", initials: "₽", balance: "",
+            free: nil, asOf: "", diets: [], limitLeft: nil, limit: nil, warnings: [])
+    }
+
     fileprivate init(_ child: ChildRecord, _ hint: AccountHint?, _ diets: [Diet], _ servings: [Serving], _ visit: Visit) {
         self.diets = diets.map { $0.words(visit) }
         name = child.name.map { child.distinction == nil ? "\($0.given) \($0.surname)" : child.listedName } ?? child.pupilCode
-        className = child.className?.description ?? ""
+        className = BuyerNames.group(of: child, visit)
         accent = child.accent.rawValue
         initials = child.name.map { "\($0.given.prefix(1))\($0.surname.prefix(1))" } ?? "•"
         balance = hint.map { visit.format.money($0.balance) } ?? visit.tr("not known yet")
@@ -334,93 +396,5 @@ struct AccountHint: Sendable, Equatable {
             return (try row["person_id", as: UUID.self], hint)
         }
         return Dictionary(rows, uniquingKeysWith: { first, _ in first })
-    }
-}
-
-/// Selling from the cashier's page.
-struct TillForm {
-    /// Any number is read: `SellGoods` refuses a wrong one with its own reason.
-    static let quantity = Input.whole("item-{row}", in: Int.min...Int.max)
-    private static let sale = Input.identifier("sale")
-    /// The meals of which a second portion is confirmed, with spaces between them.
-    private static let secondPortions = Input.raw("second")
-    private static let reason = Input.raw("reason", isTrimmed: true, cutTo: 80)
-    private static let till = Input.identifier("till")
-
-    let database: Database
-    let outbox: Outbox
-
-    func sell(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.formReader()
-        let card = form[BuyerInputs.card] ?? ""
-        let person = form[BuyerInputs.person]
-        let buyer = person.map { SellGoods.Buyer.person($0) } ?? (CardHolder.isNumber(card) ? .card(card) : nil)
-        guard let buyer, let sale = form[Self.sale] else { throw Problem.badRequest }
-        let lines = form.rows(of: Self.quantity).compactMap { row -> Basket.Line? in
-            guard let item = UUID(uuidString: row), let quantity = form[Self.quantity.row(row)], quantity != 0
-            else { return nil }
-            return Basket.Line(item: item, quantity: quantity)
-        }.sorted { $0.item.uuidString < $1.item.uuidString }
-        let place = try await database.read { tx -> (UUID, Till?)? in
-            guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first?.id else { return nil }
-            return (school, try TillPage.till(for: visit, school: school, in: tx))
-        }
-        guard let (school, till) = place else { throw Problem.notFound }
-        // The page always sends `second`, empty at first; a program that does not is never asked.
-        let confirmed = form.form.values[Self.secondPortions.name]
-            .map { Set($0.flatMap { $0.split(separator: " ") }.compactMap { MealKind(rawValue: String($0)) }) }
-        let sell = SellGoods(
-            saleID: sale, school: school, till: till, buyer: buyer, basket: Basket(lines: lines), kind: .personal, soldAt: nil,
-            localSequence: nil, soldBy: visit.viewer.personID, secondPortions: confirmed)
-        do {
-            let ended = try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now)
-            let words = TillAPI.tillWords(for: ended, visit)
-            let isPaid = ended.state == .completed
-            return .page(
-                try await TillPage(
-                    for: visit, database, card: isPaid ? "" : card, person: isPaid ? nil : person,
-                    typed: isPaid ? nil : form.form, paid: isPaid ? words : nil,
-                    refused: isPaid ? nil : words), isPaid ? .ok : .conflict)
-        } catch SellGoods.Refused.alreadyServed(let servings) {
-            let meals = ([TillAPI.mealNames(of: servings)] + (confirmed ?? []).map(\.rawValue).sorted()).joined(separator: " ")
-            let words = visit.tr("Not sold: the child has had this meal today. For a second portion press the button under the bill.")
-            return .page(
-                try await TillPage(
-                    for: visit, database, card: card, person: person, typed: form.form, refused: words,
-                    secondPortion: .init(meals: meals)),
-                .conflict)
-        } catch let refused as SellGoods.Refused {
-            let problem = TillAPI.problem(refused)
-            return .page(
-                try await TillPage(
-                    for: visit, database, card: card, person: person, typed: form.form,
-                    refused: visit.tr(problem.title)), problem.status)
-        }
-    }
-
-    /// The last sale was a mistake: it is taken back, and says why.
-    func undo(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.formReader()
-        let undo = UndoSale(
-            saleID: try visit.uuid("sale"), reason: form[Self.reason] ?? "",
-            by: visit.viewer.personID)
-        guard !undo.reason.isEmpty else { throw Problem(.unprocessableContent, "Say why it was a mistake") }
-        do {
-            try await database.transaction { [outbox] in try undo.run(in: $0, outbox: outbox, at: visit.now) }
-        } catch UndoSale.Refused.tooLate {
-            throw Problem(.conflict, "Only your last sale can be taken back, for ten minutes; later it takes a request for a refund")
-        }
-        return .page(try await TillPage(for: visit, database, card: "", paid: visit.tr("Taken back: the money returns to the account.")))
-    }
-
-    /// Says which till this browser is; it is remembered there for a year.
-    func choose(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.formReader()
-        let chosen = try await database.read { tx -> Till? in
-            guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first?.id else { return nil }
-            return try Till.all(of: school, in: tx).first { $0.id == form[Self.till] }
-        }
-        guard let chosen else { throw Problem.notFound }
-        return .seeOther("/canteen/till").settingCookie(TillPage.cookie, chosen.id.text, seconds: 365 * 86_400)
     }
 }

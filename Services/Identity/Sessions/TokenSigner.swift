@@ -54,7 +54,8 @@ enum StaffSections {
         ("cards", .manageCards), ("library-desk", .keepLibrary), ("class-books", .seeClassBooks),
         ("refunds", .seeRefunds), ("subsidies", .manageSubsidies), ("catalogue", .manageServices), ("class-services", .chargeServices),
         ("people", .managePeople), ("invitations", .issueInvitations), ("transfers", .confirmTransfers), ("arrivals", .seeArrivals),
-        ("devices", .manageDevices), ("staff", .administer), ("meals", .seeMenu), ("consents", .seeConsents),
+        ("devices", .manageDevices), ("tills", .manageDevices),
+        ("staff", .administer), ("meals", .seeMenu), ("consents", .seeConsents),
         ("categories", .keepMealCategories),
         // Everybody of a school borrows there.
         ("my-books", .searchLibrary), ("my-account", .seeOwnAccount),

@@ -28,7 +28,7 @@ import Web
     }
 
     @Test(
-        "A cashier takes her own last sale back within minutes and says why; refusals since do not hinder her, and the family reads the reason"
+        "A cashier takes her own sale back within an hour and says why; refusals since do not hinder her, and the family reads the reason"
     )
     func undone() async throws {
         try await Counter.story(canteen) { counter in
@@ -39,7 +39,6 @@ import Web
             func undo(_ sale: UUID, _ reason: String = "не тот товар") async throws -> Browser.Seen {
                 try await cashier.post("/canteen/till/sales/\(sale.text)/undoing", ["reason": reason])
             }
-            #expect(try await undo(first).status == .conflict)
             #expect(try await undo(last, " ").status == .unprocessableContent)
             // A child who could not pay has come since.
             let refused = UUID.v7()
@@ -52,15 +51,24 @@ import Web
             }
             try await canteen.decline(refused)
             #expect(try await cashier.get("/canteen/till").body.contains("/canteen/till/sales/\(last.text)/undoing"))
-            func undoable(after seconds: Double) async throws -> UUID? {
-                try await canteen.database.read { try UndoSale.last(of: canteen.cashier, in: $0, at: canteen.now + seconds)?.id }
+            func undoable(after seconds: Double) async throws -> Set<UUID> {
+                Set(try await canteen.database.read { try RecentSale.of(canteen.cashier, at: canteen.now + seconds, in: $0).map(\.id) })
             }
-            #expect(try await undoable(after: UndoSale.longest - 1) == last)
-            #expect(try await undoable(after: UndoSale.longest + 1) == nil)
+            #expect(try await undoable(after: UndoSale.longest - 1) == [first, last])
+            #expect(try await undoable(after: UndoSale.longest + 1) == [])
+            for (by, seconds) in [(canteen.cashier, UndoSale.longest + 1), (canteen.cook, 0)] {
+                let late: UndoSale = UndoSale(saleID: first, reason: "не тот товар", by: by)
+                let refusal: UndoSale.Refused? = try await canteen.database.transaction { tx in
+                    do {
+                        try late.run(in: tx, outbox: canteen.outbox, at: canteen.now + seconds)
+                        return nil
+                    } catch let refused as UndoSale.Refused { return refused }
+                }
+                #expect(refusal == .tooLate)
+            }
             let done = try await undo(last)
             PagesTests.isWhole(done)
-            // While the money is on its way nothing else can be taken back.
-            #expect(!done.body.contains("/undoing"))
+            #expect(!done.body.contains("\(last.text)/undoing") && done.body.contains("\(first.text)/undoing"))
             #expect(try await undo(last).status == .conflict)
             #expect(try await canteen.sale(last)?.state == .completed)
             for _ in 1...2 { try await canteen.withdraw(last, wasPosted: true) }
@@ -69,7 +77,7 @@ import Web
                 try await canteen.said(last) == [
                     "ledger.charge.v1", "canteen.sale.completed.v1", "ledger.charge.withdraw.v1", "canteen.sale.undone.v1",
                 ])
-            #expect(try await !cashier.get("/canteen/till").body.contains("/undoing"))
+            #expect(try await !cashier.get("/canteen/till").body.contains("\(last.text)/undoing"))
             let purchases = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases")
             #expect(purchases.body.contains("не тот товар"))
             let shift = try await cashier.get("/canteen/till/shift")

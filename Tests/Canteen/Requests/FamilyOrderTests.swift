@@ -213,7 +213,7 @@ import Web
         }
     }
 
-    @Test("AC-12: a cashier takes his own last sale back, with a reason, and the money returns once")
+    @Test("AC-12: a cashier takes his own sale back, also one before the last, with a reason, and the money returns once")
     func undoing() async throws {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
@@ -226,20 +226,19 @@ import Web
                 try await answered
                 return sale
             }
-            let first = try await sell()
-            let last = try await sell()
-            #expect(try await cashier.post("/canteen/till/sales/\(first.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
-            #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": " "]).status == .unprocessableContent)
+            let slip = try await sell()
+            _ = try await sell()
+            #expect(try await cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": " "]).status == .unprocessableContent)
             let till = try await cashier.get("/canteen/till").body
-            #expect(till.contains("/canteen/till/sales/\(last.text)/undoing"))
-            #expect(till.contains(#"data-sale="\#(last.text)" data-person="\#(canteen.masha.text)" data-kopecks="#))
+            #expect(till.contains("/canteen/till/sales/\(slip.text)/undoing"))
+            #expect(till.contains(#"data-sale="\#(slip.text)" data-person="\#(canteen.masha.text)" data-kopecks="#))
             #expect(till.contains(#"data-day="\#(canteen.today.iso)" data-meals="" data-sold-at="#))
-            #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": "не тот товар"]).status == .ok)
-            #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
-            for _ in 1...2 { try await canteen.withdraw(last, wasPosted: true) }
-            #expect(try await canteen.sale(last)?.state == .undone)
+            #expect(try await cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": "не тот товар"]).status == .ok)
+            #expect(try await cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
+            for _ in 1...2 { try await canteen.withdraw(slip, wasPosted: true) }
+            #expect(try await canteen.sale(slip)?.state == .undone)
             #expect(
-                try await canteen.said(last) == [
+                try await canteen.said(slip) == [
                     "ledger.charge.v1", "canteen.sale.completed.v1", "ledger.charge.withdraw.v1", "canteen.sale.undone.v1",
                 ])
             let purchases = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases")

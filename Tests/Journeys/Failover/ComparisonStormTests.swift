@@ -166,7 +166,7 @@ private struct Storm {
 
     private func undo() async throws {
         try await canteen.database.transaction { [cashier = buffet.cashier, outbox = canteen.outbox] tx in
-            guard let last = try UndoSale.last(of: cashier, in: tx, at: Date()) else { return }
+            guard let last = try RecentSale.of(cashier, at: Date(), in: tx).first else { return }
             try UndoSale(saleID: last.id, reason: "не тот товар", by: cashier).run(in: tx, outbox: outbox, at: Date())
         }
     }

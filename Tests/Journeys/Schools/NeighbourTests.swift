@@ -76,7 +76,7 @@ import Testing
         // A family asks to move to another school.
         "/identity/children/{child}/transfer": ["school", "class"],
         // A sale is kept under the identifier that its till has made.
-        "/canteen/till/sales": ["sale"],
+        "/canteen/till/sales": ["sale"], "/canteen/till/scans": ["sale"], "/canteen/till/cash-sales": ["sale"],
         // What is published for everybody.
         "/identity/consent-texts/{text}": ["text"], "/identity/profile/consents/{text}": ["text"],
         "/notifier/news": ["from", "before"], "/notifier/news/{news}": ["news"], "/notifier/events": ["from"],

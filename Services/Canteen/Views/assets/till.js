@@ -7,6 +7,8 @@
   const make = (tag, fields, ...inner) => { const one = Object.assign(document.createElement(tag), fields); one.append(...inner); return one; };
   const money = (kopecks) => new Intl.NumberFormat(document.documentElement.lang, { minimumFractionDigits: kopecks % 100 ? 2 : 0 }).format(kopecks / 100) + "\u00a0₽";
   const supplied = (address) => caches.match(address, { cacheName: "till", ignoreVary: true });
+  const now = () => new Date(Date.now() + Number(remembered("till-clock") || 0)), timeZone = document.body.dataset.zone || undefined;
+  const clock = (moment) => new Date(moment).toLocaleTimeString(document.documentElement.lang, { hour: "numeric", minute: "2-digit", timeZone });
   const plain = (text) => text.toLowerCase().replaceAll("ё", "е");
 
   // The line under a bill: one of its texts, and a sum.
@@ -37,32 +39,193 @@
     forecast(rest, rest.dataset.ownLine, own, false);
   };
 
-  // With a network: tiles fill the bill, which counts; without scripts the bill itself is filled in.
-  for (const till of document.querySelectorAll("[data-till]")) {
-    const card = till.querySelector("[data-card] input"), bill = till.querySelector("[data-bill]");
-    const next = () => location.assign(card.form.action);
+  // The cash that is typed beside a bill, in kopecks: null for none, NaN for what is no sum.
+  const givenIn = (form) => {
+    const text = form.querySelector("[data-given]").value.replace(/\s/g, "").replace(",", ".");
+    return !text ? null : /^\d{1,5}(\.\d\d?)?$/.test(text) && text <= 50000 ? Math.round(text * 100) : NaN;
+  };
+  // Shows the change. While cash is typed the account cannot pay, or a habitual press would take the price twice.
+  const showCash = (form, total, isGuest) => {
+    const given = givenIn(form), line = form.querySelector("[data-change]"), cash = form.querySelector("[data-cash]");
+    form.querySelector(".pay").disabled = !total || (!isGuest && given !== null);
+    if (cash) cash.disabled = !total;
+    line.hidden = !total || !given;
+    if (given) forecast(line, given < total ? line.dataset.lacking : line.dataset.change, Math.abs(given - total), given < total);
+    if (given !== null) for (const other of form.querySelectorAll(".after:not([data-change])")) other.hidden = true;
+  };
+
+  // The page with a network, and the one without. Each says whose bill is unpaid and whether a refusal is shown, takes a card, and goes on.
+  let server, local;
+  const side = () => (away.hidden ? server : local);
+
+  // «Scan and go»: this browser remembers the meal until its hour is over, and for at least an hour.
+  const scanning = document.querySelector("[data-scan]");
+  const minuteOfDay = () => now().toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit", timeZone }).split(":").reduce((hours, minutes) => hours * 60 + Number(minutes));
+  function scannedMeal() {
+    if (!scanning) return undefined;
+    const { meal, until } = JSON.parse(remembered("till-scan") || "{}"), choice = scanning.querySelector("select"), button = scanning.querySelector("button"), note = scanning.querySelector("[data-until]");
+    const options = [...choice.options], isOn = until > now() && options.some((one) => one.value === meal);
+    if (isOn) choice.value = meal;
+    else if (button.getAttribute("aria-pressed") !== "false") (options.find((one) => one.dataset.endsAt > minuteOfDay()) || options.pop()).selected = true;
+    button.setAttribute("aria-pressed", isOn);
+    note.textContent = isOn ? `${note.dataset.until} ${clock(until)}` : "";
+    return isOn ? meal : undefined;
+  }
+  function setScanning(isOn) {
+    const { value, dataset } = scanning.querySelector("option:checked");
+    remembered("till-scan", JSON.stringify(isOn ? { meal: value, until: Number(now()) + Math.max(60, dataset.endsAt - minuteOfDay()) * 60000 } : {}));
+    scannedMeal();
+  }
+
+  // Cards are served one after another. None drops an unpaid bill unasked, or a refusal that came while it waited.
+  const question = document.querySelector("[data-question]");
+  let turn = Promise.resolve(), cardsWaiting = 0, asked, lastRead = {};
+  const inTurn = (work) => {
+    cardsWaiting += 1;
+    turn = turn.then(work).catch(console.error).then(() => { cardsWaiting -= 1; });
+  };
+  function admit(text) {
+    const isBehind = cardsWaiting > 0, meal = scannedMeal(), isSame = text === lastRead.text;
+    // A card that lingers at the reader is read again.
+    if (!text || (meal && isSame && Date.now() - lastRead.at < 3000)) return;
+    lastRead = { text, at: Date.now() };
+    inTurn(() => {
+      const unpaid = side().unpaid();
+      if (unpaid && text === side().card()) return;
+      if (!unpaid && !(isBehind && meal && side().refusal())) return side().look(text, meal);
+      asked = text;
+      question.querySelector("[data-whose]").textContent = unpaid || side().refusal();
+      if (!question.open) question.showModal ? question.showModal() : question.setAttribute("open", "");
+    });
+  }
+  const closeQuestion = () => (question.close ? question.close() : question.removeAttribute("open"));
+  const brief = (...parts) => parts.map((one) => one?.textContent.trim()).filter(Boolean).join(", ");
+
+  function moveOnTiles(event, till) {
+    // What is folded away is on nobody's way.
+    const seen = [...till.querySelectorAll(".tile:enabled")].filter((tile) => tile.checkVisibility?.() ?? true), at = seen.indexOf(event.target);
+    if (at < 0) return;
+    if (event.key === "-" || event.key === "Delete" || event.key === "Backspace") return side().less(seen[at]);
+    // Up and down: the nearest tile in the next row.
+    const here = seen[at].getBoundingClientRect();
+    const rows = { ArrowDown: (box) => box.top > here.bottom - 4, ArrowUp: (box) => box.bottom < here.top + 4 }[event.key];
+    const distance = (tile) => { const box = tile.getBoundingClientRect(); return Math.abs(box.top - here.top) * 10 + Math.abs(box.left - here.left); };
+    const to = rows ? seen.filter((tile) => rows(tile.getBoundingClientRect())).sort((a, b) => distance(a) - distance(b))[0]
+      : { ArrowRight: seen[at + 1], ArrowLeft: seen[at - 1] }[event.key];
+    if (to) { event.preventDefault(); to.focus(); }
+  }
+
+  if (online) {
     // A reader types a card's number and Enter, wherever one happens to be.
-    let typed = "", typedAt = 0;
+    let typed = "", typedAt = 0, before;
     addEventListener("keydown", (event) => {
-      if (event.target.matches("input, select")) return;
-      if (event.key === "Enter" && typed.length > 5 && event.timeStamp - typedAt < 200) {
+      const { target } = event, isField = target.matches("input");
+      if (target.closest("[data-card], [data-find]") && isField) return;
+      // A quick hand may type a long sum too, but no card's number is one.
+      const isQuick = event.timeStamp - typedAt < 200, isSum = target.matches("[data-given]") && givenIn(target.form) > 0;
+      if (event.key === "Enter" && typed.length > 5 && isQuick && !isSum) {
         event.preventDefault();
         event.stopImmediatePropagation();
-        card.value = typed;
-        // Offline the page stays, and the next card may follow at once.
+        if (isField) {
+          target.value = before;
+          target.dispatchEvent(new Event("input"));
+        }
+        admit(typed);
         typed = "";
-        card.form.requestSubmit();
       } else if (event.key.length === 1 && !event.repeat) {
         // Every sign counts: numbers have dots, commas and colons, and the layout may be Russian.
-        if (event.timeStamp - typedAt < 200) event.preventDefault();
-        typed = event.timeStamp - typedAt < 200 ? typed + event.key : event.key;
+        if (isQuick && !isField) event.preventDefault();
+        if (!isQuick) before = target.value;
+        typed = isQuick ? typed + event.key : event.key;
         typedAt = event.timeStamp;
       }
     }, true);
+    addEventListener("submit", (event) => {
+      if (!event.target.matches("[data-card], [data-find]")) return;
+      event.preventDefault();
+      const field = event.target.querySelector("input"), text = field.value.trim();
+      // Or the next card would be typed behind this one.
+      field.value = "";
+      admit(text);
+    });
+    addEventListener("keydown", (event) => {
+      if (question.open) return;
+      const till = away.hidden ? online : away, bill = till.querySelector(".bill:not([hidden])");
+      const press = (button) => { event.preventDefault(); button?.click(); };
+      if (event.key === "F2") return bill ? bill.querySelector("[data-given]").focus() : press(till.querySelector("[data-guest]"));
+      if (!bill || event.target.closest(".help")) return;
+      if (event.key === "Escape") return side().next();
+      const cash = bill.querySelector("[data-cash]:not([hidden])"), isInCash = event.target.matches("[data-given]");
+      if (event.key === "Enter" && (event.ctrlKey || isInCash)) return press(((isInCash || givenIn(bill) !== null) && cash) || bill.querySelector(".pay"));
+      moveOnTiles(event, till);
+    });
+    question.querySelector("[data-stay]").addEventListener("click", closeQuestion);
+    question.querySelector("[data-drop-bill]").addEventListener("click", () => {
+      closeQuestion();
+      inTurn(() => side().look(asked, scannedMeal()));
+    });
+    // Whoever was sent back holds his card to the reader again, however soon.
+    question.addEventListener("close", () => { lastRead = {}; });
+    if (scanning) {
+      scanning.hidden = false;
+      scannedMeal();
+      setInterval(scannedMeal, 15000);
+      scanning.querySelector("select").addEventListener("change", () => { if (scanning.querySelector("[aria-pressed=true]")) setScanning(true); });
+      scanning.querySelector("button").addEventListener("click", () => {
+        setScanning(scanning.querySelector("button").getAttribute("aria-pressed") !== "true");
+        (away.hidden ? online : away).querySelector("input").focus();
+      });
+    }
+    server = {
+      unpaid: () => online.querySelector("[data-total]")?.textContent && brief(online.querySelector(".buyer h2"), online.querySelector("[data-total]")),
+      refusal: () => brief(online.querySelector(".notice--alarm, .wrong")),
+      card: () => online.querySelector("[data-bill]").elements.card.value,
+      look: (card, meal) => (meal ? scan(card, meal) : visit(card)),
+      next: () => location.assign("/canteen/till"),
+    };
+    wire(online);
+  }
+  function visit(card) { location.assign(`/canteen/till?${new URLSearchParams({ card })}`); }
+
+  // The answer is put into the open page: while another one loads, the next card would be lost.
+  async function scan(card, meal) {
+    const body = new URLSearchParams({ sale: crypto.randomUUID(), card, meal }), patience = new AbortController();
+    const send = () => fetch("/canteen/till/scans", { method: "POST", headers: { accept: "text/html" }, body, redirect: "manual", signal: patience.signal });
+    online.querySelector("[data-card] input").focus();
+    // Until the answer comes, the screen must not say that this card has paid.
+    online.querySelector("[data-paid]")?.remove();
+    setTimeout(() => patience.abort(), 8000);
+    let page;
+    try {
+      let answer = await send();
+      if ((answer.status === 401 || answer.type === "opaqueredirect") && await renew(0)) answer = await send();
+      if (answer.status < 500) page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    } catch { /* no network */ }
+    // Nobody knows whether the sale has arrived: it goes on under its own id, as it does if the network went meanwhile.
+    if ((!page || !away.hidden) && local) return local.takeOver(body);
+    const fresh = page?.querySelector("[data-till]");
+    if (!fresh) return visit(card);
+    const begun = online.querySelector("[data-card] input").value;
+    online.replaceChildren(...fresh.childNodes);
+    online.className = fresh.className;
+    Object.assign(online.dataset, fresh.dataset);
+    history.replaceState(null, "", "/canteen/till");
+    wire(online);
+    const field = online.querySelector("[data-card] input");
+    if (begun) field.value = begun;
+    if (begun) field.focus();
+    say(server.refusal() || brief(online.querySelector("[data-paid]")));
+    local?.refresh();
+  }
+
+  // With a network: tiles fill the bill, which counts; without scripts the bill itself is filled in.
+  function wire(till) {
+    const card = till.querySelector("[data-card] input"), bill = till.querySelector("[data-bill]");
     if (!bill) {
       // The next card replaces what found nobody, or several.
+      card.focus();
       card.select();
-      continue;
+      return;
     }
     const tiles = [...till.querySelectorAll("[data-add]")], pay = bill.querySelector(".pay"), after = bill.querySelector(".after[data-short]");
     const covers = [...bill.querySelectorAll("[data-cover]")].map(({ dataset }) => ({ meals: dataset.cover.split(" "), left: Number(dataset.left), first: "firstPayer" in dataset }));
@@ -79,7 +242,6 @@
         mark.closest(".tile").toggleAttribute("data-picked", quantity > 0);
       }
       bill.querySelector("[data-total]").textContent = total ? money(total) : "";
-      pay.disabled = !total;
       const budget = budgetOf(lines.filter(({ input }) => Number(input.value) > 0), covers), own = total - budget;
       showBudget(bill.querySelector("[data-budget-line]"), budget, own);
       const left = Number(till.dataset.balance) - own, over = till.dataset.limit ? own - Number(till.dataset.limit) : 0;
@@ -87,6 +249,7 @@
       // Of two obstacles the greater is named: taking that much off the bill clears both.
       if (over > Math.max(0, -left)) forecast(after, after.dataset.over, over, true);
       else forecast(after, left < 0 ? after.dataset.short : after.dataset.left, Math.abs(left), left < 0);
+      showCash(bill, total, "guest" in bill.elements);
       if (spoken) say(`${pay.textContent.trim()}. ${after.hidden ? "" : after.textContent}`);
     };
     const change = (input, by) => {
@@ -99,21 +262,8 @@
       row.querySelector("[data-more]").addEventListener("click", () => change(input, 1));
       input.addEventListener("input", () => count(true));
     }
-    till.addEventListener("keydown", (event) => {
-      if (event.key === "Escape") return next();
-      if (event.key === "Enter" && event.ctrlKey) return bill.requestSubmit(pay);
-      // What is folded away is on nobody's way.
-      const seen = tiles.filter((tile) => tile.checkVisibility?.() ?? true), at = seen.indexOf(event.target);
-      if (at < 0) return;
-      if (event.key === "-" || event.key === "Delete" || event.key === "Backspace") return change(document.getElementById(seen[at].dataset.add), -1);
-      // Up and down: the nearest tile in the next row.
-      const here = seen[at].getBoundingClientRect();
-      const rows = { ArrowDown: (box) => box.top > here.bottom - 4, ArrowUp: (box) => box.bottom < here.top + 4 }[event.key];
-      const away = (tile) => { const box = tile.getBoundingClientRect(); return Math.abs(box.top - here.top) * 10 + Math.abs(box.left - here.left); };
-      const to = rows ? seen.filter((tile) => rows(tile.getBoundingClientRect())).sort((a, b) => away(a) - away(b))[0]
-        : { ArrowRight: seen[at + 1], ArrowLeft: seen[at - 1] }[event.key];
-      if (to) { event.preventDefault(); to.focus(); }
-    });
+    bill.querySelector("[data-given]").addEventListener("input", () => count(false));
+    server.less = (tile) => change(document.getElementById(tile.dataset.add), -1);
     count(false);
     tiles[0]?.focus();
   }
@@ -130,39 +280,47 @@
     };
   });
   const all = () => kept("readonly", (sales) => sales.getAll());
-  const waiting = async () => (await all()).filter((sale) => !sale.wrong).sort((a, b) => a.sequence - b.sequence);
+  // In the order of the presses. What was queued before an upgrade has only its number.
+  const waiting = async () => (await all()).filter((sale) => !sale.wrong).sort((a, b) => (a.place || 0) - (b.place || 0) || a.sequence - b.sequence);
+  const enqueue = async (entry) => {
+    const place = 1 + Math.max(0, ...(await all()).map((one) => one.place || 0));
+    await kept("readwrite", (sales) => sales.put({ ...entry, place }));
+  };
   // Sales that the server has and the supply may not know yet. They lie beside the supply and are erased with it.
   const sentPath = "/canteen/till/sent/";
-  async function keepSent({ saleID, person, kopecks, budget, day, meals, soldAt }) {
-    await (await caches.open("till")).put(sentPath + saleID, new Response(JSON.stringify({ saleID, person, kopecks, budget, day, meals, soldAt })));
+  async function keepSent({ saleID, person, buyer, kopecks, budget, day, meals, soldAt, isCash, text, undoneBecause }) {
+    const sale = { saleID, person: person || buyer, kopecks, budget, day, meals, soldAt, isCash, text, undoneBecause };
+    await (await caches.open("till")).put(sentPath + saleID, new Response(JSON.stringify(sale)));
   }
-  async function sentAfter(moment) {
+  async function sent() {
     const box = await caches.open("till"), requests = (await box.keys()).filter(({ url }) => url.includes(sentPath));
-    const sales = await Promise.all(requests.map(async (request) => (await box.match(request)).json()));
-    // A supply that is fetched right after a sale knows it, even within the same second.
-    const second = (time) => Math.floor(new Date(time) / 1000);
-    return sales.filter((sale) => second(sale.soldAt) > second(moment));
+    return (await Promise.all(requests.map(async (request) => (await box.match(request))?.json()))).filter(Boolean);
   }
   // Identifiers are written small, as in the page.
   const read = async (answer) => JSON.parse((await answer.text()).replace(/"[0-9A-F]{8}(-[0-9A-F]{4}){3}-[0-9A-F]{12}"/g, (id) => id.toLowerCase()));
 
   // Sends what waits; true when nothing does any more. Sent twice, a sale is still one.
   let isSending = false;
-  async function settle(address) {
+  const addressOf = (entry) => `/canteen/till/offline-${entry.undoes ? "undoings" : entry.isCash ? "cash-sales" : "sales"}`;
+  const toSend = ({ saleID, sequence, till, person, buyer, items, prices, soldAt, secondPortions, undoneBecause, undoes, reason, undoneAt }) =>
+    (undoes ? { saleID: undoes, reason, undoneAt } : { saleID, sequence, till, person, buyer, items, prices, soldAt, secondPortions, undoneBecause });
+  async function settle() {
     if (isSending) return false;
     isSending = true;
     try {
       for (let sales = await waiting(); sales.length; sales = await waiting()) {
-        const some = sales.slice(0, 50), body = JSON.stringify({ sales: some.map(({ saleID, sequence, till, person, items, prices, soldAt, secondPortions }) => ({ saleID, sequence, till, person, items, prices, soldAt, secondPortions })) });
+        // One kind at a time and in order: an undoing follows its sale, and comes before the sale that replaces it.
+        const address = addressOf(sales[0]), other = sales.findIndex((one) => addressOf(one) !== address);
+        const some = sales.slice(0, other < 0 ? 50 : Math.min(other, 50)), body = JSON.stringify({ sales: some.map(toSend) });
         const send = () => fetch(address, { method: "POST", headers: { "content-type": "application/json", accept: "application/json" }, body });
         let answer = await send();
         if (answer.status === 401 && await renew(0)) answer = await send();
         if (!answer.ok) return false;
         const ended = (await read(answer)).sales.filter((one) => one.isKept || one.wrong);
         for (const { saleID, wrong } of ended) {
-          const sale = some.find((one) => one.saleID === saleID);
-          if (!wrong) await keepSent(sale);
-          await kept("readwrite", (sales) => (wrong ? sales.put({ ...sale, wrong }) : sales.delete(saleID)));
+          const sale = some.find((one) => (one.undoes || one.saleID) === saleID);
+          if (!wrong && !sale.undoes) await keepSent(sale);
+          await kept("readwrite", (sales) => (wrong ? sales.put({ ...sale, wrong }) : sales.delete(sale.saleID)));
         }
         // What is left waits for the end of an earlier attempt: a little later it is sent again.
         if (ended.length < some.length) return false;
@@ -177,7 +335,10 @@
 
   // The end of the shift: nothing of anybody stays on this computer, except what is not sent yet.
   async function forget() {
-    await settle("/canteen/till/offline-sales");
+    localStorage.removeItem("till-scan");
+    const before = (await waiting()).length;
+    // The page's sums were made without what is sent now.
+    if (await settle() && before) return location.replace("/canteen/till/shift");
     const left = (await all()).length;
     if (!left) {
       await caches.delete("till");
@@ -190,10 +351,10 @@
   if (shift && window.caches) forget().catch(() => {});
 
   if (away && window.caches && window.indexedDB) {
-    let opened, supply, day, buyer, saleID, bill = new Map(), isTried = false, spent = 0, covers = [], had = new Set(), seconds = new Set();
-    const now = () => new Date(Date.now() + Number(remembered("till-clock") || 0));
-
-    const clock = (moment) => new Date(moment).toLocaleTimeString(document.documentElement.lang, { hour: "numeric", minute: "2-digit", timeZone: document.body.dataset.zone || undefined });
+    let supply, day, buyer, card, saleID, bill = new Map(), spent = 0, covers = [], had = new Set(), seconds = new Set();
+    // How the bill was tried without an answer, and how the cashier last wanted it paid: "account" or "cash".
+    let tried, wanted, isSelling = false;
+    const guest = { name: words.guestName, className: words.guestPays, accent: "sea", isGuest: true, diets: [], banned: [], meals: [] };
 
     // While there is a network: the page and all it needs, every ten minutes.
     async function prepare() {
@@ -206,7 +367,7 @@
       const made = [...document.querySelectorAll("link[rel=stylesheet], link[rel=icon], script[src]")].map((one) => one.href || one.src);
       await caches.delete("till");
       const box = await caches.open("till");
-      await Promise.all([box.put(words.supply, data), box.put("/canteen/till", page), box.addAll(made)]);
+      await Promise.all([box.put(words.supply, data), box.put("/canteen/till", page), box.addAll(made), keepRecent()]);
       remembered("till", Date.now());
       remembered("till-clock", Date.parse(at) - Date.now());
     }
@@ -292,6 +453,7 @@
       return supply.pupils.filter((pupil) => pupil.numbers.some((one) => plain(one) === parts[0]) || !pupil.isStaff && parts.every((part) => plain(pupil.name).split(" ").some((name) => name.startsWith(part))));
     }
 
+    const groupOf = (pupil) => (pupil.isStaff ? words.staff : pupil.className), whoIs = (pupil) => (pupil.isGuest ? pupil.name : `${pupil.name}, ${groupOf(pupil)}`);
     const tell = (name, text) => { part(name).hidden = !text; part(name).replaceChildren(make("b", {}, text || "")); };
     async function status() {
       const sales = await all(), count = sales.filter((sale) => !sale.wrong).length;
@@ -302,6 +464,40 @@
         done.addEventListener("click", () => kept("readwrite", (box) => box.delete(sale.saleID)).then(status));
         return make("li", {}, make("b", {}, `${words.wrong}: `), `${new Date(sale.soldAt).toLocaleString(document.documentElement.lang)}, ${sale.who}, ${sale.what}, ${money(sale.kopecks)}. ${sale.wrong}. `, done);
       }));
+      const recent = supply ? (await known()).filter((sale) => sale.text && !sale.isUndone && now() - new Date(sale.soldAt) < 3600000) : [];
+      part("recent").hidden = !recent.length || Boolean(buyer);
+      part("recent").querySelector("ul").replaceChildren(...recent.slice(0, 60).map((sale) => {
+        const button = make("button", { type: "button", className: "btn" }, words.undo, make("span", { className: "vh" }, `: ${sale.text}`));
+        button.addEventListener("click", () => { button.disabled = true; undo(sale, part("recent").querySelector("select").value); });
+        return make("li", {}, make("span", {}, make("time", {}, clock(sale.soldAt)), ` ${sale.text}`), button);
+      }));
+    }
+
+    // The sales that this browser knows, the newest first; isNew marks those that the supply does not count.
+    async function known() {
+      const queue = await waiting(), undone = new Set(queue.map((one) => one.undoes));
+      // A sale that is being sent may be in both lists.
+      const sales = new Map([...await sent(), ...queue.filter((one) => !one.undoes).map((one) => ({ ...one, isWaiting: true }))].map((sale) => [sale.saleID, sale]));
+      // A supply that is fetched right after a sale knows it, even within the same second.
+      const second = (time) => Math.floor(new Date(time) / 1000);
+      return [...sales.values()].sort((a, b) => new Date(b.soldAt) - new Date(a.soldAt)).map((sale) => ({
+        ...sale, person: sale.person || sale.buyer, isUndone: Boolean(sale.undoneBecause) || undone.has(sale.saleID), isNew: sale.isWaiting || second(sale.soldAt) > second(supply.at),
+      }));
+    }
+
+    const enqueueUndoing = ({ saleID, text, kopecks }, reason) => {
+      const moment = now().toISOString();
+      return enqueue({ saleID: `${saleID} undone`, undoes: saleID, reason, undoneAt: moment, soldAt: moment, who: words.undoing, what: text, kopecks });
+    };
+    async function undo(sale, reason) {
+      await enqueueUndoing(sale, reason);
+      // A sale that still waits goes as undone, so that nothing is charged for it at all.
+      const unsent = (await waiting()).find((one) => one.saleID === sale.saleID);
+      if (unsent) await kept("readwrite", (sales) => sales.put({ ...unsent, undoneBecause: reason }));
+      else await keepSent({ ...sale, undoneBecause: reason });
+      tell("done", `${words.undone} ${sale.text}.${sale.isCash ? ` ${words.giveBack} ${money(sale.kopecks)}` : ""}`);
+      part("recent").open = false;
+      await next();
     }
 
     // What he can spend, and what the parents' limit leaves: as last heard, less what was sold to him here since.
@@ -316,7 +512,7 @@
 
     function change(item, by) {
       // What was tried already is sold as it was, or not at all.
-      if (isTried) return;
+      if (tried) return;
       bill.set(item, Math.min(20, Math.max(0, (bill.get(item) || 0) + by)));
       count();
     }
@@ -329,23 +525,27 @@
       }
       part("lines").replaceChildren(...day.items.filter((one) => bill.get(one.item)).map((one) => {
         const step = (label, sign, by) => {
-          const button = make("button", { type: "button", ariaLabel: `${label} ${one.title}`, disabled: isTried }, sign);
+          const button = make("button", { type: "button", ariaLabel: `${label} ${one.title}`, disabled: Boolean(tried) }, sign);
           button.addEventListener("click", () => change(one.item, by));
           return button;
         };
         return make("li", {}, make("span", {}, one.title), make("span", { className: "step" }, step(words.less, "−", -1), make("output", {}, `${bill.get(one.item)}`), step(words.more, "+", 1)), make("b", {}, money(one.price * bill.get(one.item))));
       }));
       part("sum").textContent = total() ? money(total()) : "";
-      part("sell").querySelector(".pay").disabled = !total();
       const after = part("after"), label = part("credit"), over = due() - Math.max(0, limitLeft()), short = due() - Math.max(0, free() + supply.lend);
       showBudget(part("budget-line"), budget(), due());
-      after.hidden = !due();
+      after.hidden = !due() || buyer.isGuest;
       if (over > Math.max(0, short)) forecast(after, after.dataset.over, over, true);
       else if (short > 0) forecast(after, after.dataset.short, short, true);
       else if (debt()) forecast(after, after.dataset.debt, debt(), true);
       else forecast(after, after.dataset.rest, free() - due(), false);
-      label.textContent = debt() && short <= 0 && over <= 0 ? label.dataset.credit : label.dataset.now;
+      label.textContent = buyer.isGuest ? label.dataset.inCash : debt() && short <= 0 && over <= 0 ? label.dataset.credit : label.dataset.now;
       part("second").hidden = true;
+      part("cash").hidden = Boolean(buyer.isGuest);
+      showCash(part("sell"), total(), buyer.isGuest);
+      // It may be paid already, so it is never paid in the other way too.
+      part("given").disabled = tried === "account";
+      if (tried && !buyer.isGuest) part("sell").querySelector(tried === "cash" ? ".pay" : "[data-cash]").disabled = true;
     }
 
     function shelves() {
@@ -369,17 +569,24 @@
 
     async function take(pupil) {
       // The day may have changed since the last child.
-      const today = new Intl.DateTimeFormat("sv-SE", { timeZone: document.body.dataset.zone || undefined }).format(now());
+      const today = new Intl.DateTimeFormat("sv-SE", { timeZone }).format(now());
       day = supply.days.find((one) => one.day === today) || { ...supply.days[0], items: supply.days[0].items.filter((one) => !one.meal) };
-      [buyer, saleID, isTried] = [pupil, crypto.randomUUID(), false];
+      [buyer, saleID, tried] = [pupil, crypto.randomUUID(), undefined];
+      part("given").value = "";
       bill = new Map();
-      // A sale that is being sent may be in both lists.
-      const since = new Map([...await waiting(), ...await sentAfter(supply.at)].map((sale) => [sale.saleID, sale]));
-      const own = [...since.values()].filter((sale) => sale.person === pupil.person);
-      const served = (day.day === today && isFirst() && pupil.served) || [];
-      spent = own.reduce((sum, sale) => sum + sale.kopecks - (sale.budget || 0), 0);
+      const his = pupil.isGuest ? [] : (await known()).filter((sale) => sale.person === pupil.person);
+      // What the supply does not count yet, and what it still counts although it is taken back.
+      const own = his.filter((sale) => sale.isNew && !sale.isUndone), gone = his.filter((sale) => !sale.isNew && sale.isUndone && sale.day === today);
+      const isGone = ({ meal }) => gone.some((sale) => sale.meals.includes(meal)) && !his.some((sale) => !sale.isNew && !sale.isUndone && sale.meals.includes(meal));
+      const served = ((day.day === today && isFirst() && pupil.served) || []).filter((one) => !isGone(one));
+      const charged = (sales) => sales.reduce((sum, sale) => sum + (sale.isCash ? 0 : sale.kopecks - (sale.budget || 0)), 0);
+      spent = charged(own) - charged(gone);
       // A supply that was stored before an upgrade has no covers. What this till has sold since comes off those that may have paid it.
       covers = (pupil.covers?.[supply.days.indexOf(day)] || []).map((cover) => ({ ...cover }));
+      for (const sale of gone.filter((one) => one.budget)) {
+        const cover = covers.find((one) => one.meals.some((meal) => sale.meals.includes(meal)));
+        if (cover) cover.left += sale.budget;
+      }
       for (const sale of own.filter((one) => one.day === today && one.budget)) {
         const able = covers.filter((one) => one.meals.some((meal) => sale.meals.includes(meal))), cover = able.find((one) => one.left >= sale.budget) || able[0];
         if (cover) Object.assign(cover, { left: Math.max(0, cover.left - sale.budget), first: false });
@@ -388,13 +595,14 @@
       had = new Set([...served.map((one) => one.meal), ...own.filter((sale) => sale.day === today).flatMap((sale) => sale.meals)]);
       seconds = new Set();
       tell("warnings", [...served.map((one) => `${one.words}.`), ...(limitLeft() <= 0 ? [words.spent] : [])].join(" "));
-      part("matches").hidden = true;
+      part("matches").hidden = part("guest").hidden = part("recent").hidden = true;
       tell("refused");
       tell("diets", pupil.diets.join("; "));
       part("buyer").hidden = part("sell").hidden = false;
       part("buyer").querySelector(".buyer").className = `buyer c-${pupil.accent}`;
-      part("initials").textContent = pupil.name.split(" ").reverse().map((name) => name[0]).join("");
-      part("name").replaceChildren(`${pupil.name} `, make("small", {}, pupil.className));
+      part("buyer").querySelector(".facts").hidden = Boolean(pupil.isGuest);
+      part("initials").textContent = pupil.isGuest ? "₽" : pupil.name.split(" ").reverse().map((name) => name[0]).join("");
+      part("name").replaceChildren(`${pupil.name} `, make("small", {}, groupOf(pupil)));
       part("free").textContent = pupil.free == null && !pupil.aside ? words.unknown : money(free());
       part("heard").textContent = clock(supply.at);
       part("limited").hidden = pupil.limit == null;
@@ -403,65 +611,112 @@
       count();
       part("shelves").querySelector(".tile:enabled")?.focus();
     }
-    function next() {
-      buyer = undefined;
+    const billText = () => billed().map((one) => (bill.get(one.item) > 1 ? `${one.title} × ${bill.get(one.item)}` : one.title)).join(", ");
+    // A bill that was tried without an answer may have been paid: dropped, it is taken back.
+    async function drop() {
+      const unknown = buyer && tried && { saleID, text: `${whoIs(buyer)}: ${billText()}`, kopecks: total() };
+      buyer = tried = undefined;
+      if (unknown) await enqueueUndoing(unknown, words.dropped);
+    }
+    async function next() {
+      const dropping = drop();
       part("buyer").hidden = part("sell").hidden = true;
+      part("guest").hidden = !supply;
       part("shelves").replaceChildren();
-      part("find").reset();
       part("find").querySelector("input").focus();
+      await dropping;
+      await status();
     }
 
-    function look(text) {
+    // «Scan and go», by the rules of ScannedMeal.swift. unanswered: the id under which the server may have sold it.
+    async function sellMeal(meal, unanswered) {
+      const item = day.items.find((one) => one.meal === meal && buyer.meals[supply.days.indexOf(day)]?.includes(one.item));
+      if (had.has(meal)) return tell("refused", words.hadMeal);
+      if (!item) return tell("refused", words.noMeal);
+      bill.set(item.item, 1);
+      if (unanswered && !buyer.diets.length) [saleID, tried] = [unanswered, "account"];
+      count();
+      if (buyer.diets.length) tell("refused", words.diet);
+      else await sell("account");
+    }
+
+    async function look(text, meal, unanswered) {
       if (!supply || !text.trim()) return;
-      const found = find(text), card = holder(text);
+      const found = find(text), owner = holder(text);
       tell("done");
-      if (found.length === 1) return take(found[0]);
-      next();
-      tell("refused", found.length ? "" : card?.isBlocked ? `${words.blocked} ${card.pupil.name}, ${card.pupil.className}` : words.nobody);
+      card = text;
+      if (found.length === 1) {
+        await drop();
+        await take(found[0]);
+        return meal && owner?.pupil === found[0] && sellMeal(meal, unanswered);
+      }
+      await next();
+      tell("refused", found.length ? "" : owner?.isBlocked ? `${words.blocked} ${whoIs(owner.pupil)}` : words.nobody);
       part("matches").hidden = found.length < 2;
       part("matches").replaceChildren(...found.slice(0, 12).map((pupil) => {
-        const button = make("button", { type: "button", className: "btn" }, `${pupil.name}, ${pupil.className}`);
+        const button = make("button", { type: "button", className: "btn" }, whoIs(pupil));
         button.addEventListener("click", () => take(pupil));
         return make("li", {}, button);
       }));
     }
 
-    // isSecond: the cashier has pressed «a second portion».
-    async function sell(isSecond) {
+    // way: "account" or "cash". isSecond: the cashier has pressed «a second portion».
+    async function sell(way, isSecond) {
+      if (!buyer || isSelling || !total() || (tried && tried !== way)) return;
       const sum = total(), items = [...bill].filter(([, quantity]) => quantity).map(([item, quantity]) => ({ item, quantity })).sort((a, b) => (a.item < b.item ? -1 : 1));
-      if (!sum || !buyer) return;
-      if (due() > Math.max(0, free() + supply.lend)) return tell("refused", `${words.money} ${money(Math.max(0, free()))}.`);
-      if (due() > Math.max(0, limitLeft())) return tell("refused", `${words.limit} ${money(Math.max(0, limitLeft()))}.`);
+      const isCash = way === "cash", given = givenIn(part("sell")) ?? sum;
+      wanted = way;
+      if (isCash && !(given >= sum)) return tell("refused", Number.isNaN(given) ? words.noSum : `${words.tooLittle} ${money(sum)}.`);
+      if (!isCash && due() > Math.max(0, free() + supply.lend)) return tell("refused", `${words.money} ${money(Math.max(0, free()))}.`);
+      if (!isCash && due() > Math.max(0, limitLeft())) return tell("refused", `${words.limit} ${money(Math.max(0, limitLeft()))}.`);
       const meals = billed().map((one) => one.meal).filter(Boolean), repeated = meals.filter((meal) => had.has(meal) && !seconds.has(meal));
       part("second").hidden = isSecond || !repeated.length;
       if (!part("second").hidden) return tell("refused", words.repeated);
-      const secondPortions = [...seconds, ...repeated], owed = debt() ? `, ${words.owed} ${money(debt())}` : "";
-      const sequence = Number(remembered("till-number") || 0) + 1, what = billed().map((one) => one.title).join(", ");
-      part("sell").querySelector(".pay").disabled = true;
-      remembered("till-number", sequence);
-      await kept("readwrite", (sales) => sales.put({ saleID, sequence, till: supply.till?.till, person: buyer.person, items, prices: day.prices, soldAt: now().toISOString(), secondPortions, day: day.day, meals, kopecks: sum, budget: budget(), who: `${buyer.name}, ${buyer.className}`, what }));
+      const who = whoIs(buyer), what = billText(), text = `${who}: ${what}, ${money(sum)}${isCash ? ` ${words.inCash}` : ""}`;
+      const more = isCash ? given > sum && `. ${part("change").dataset.change} ${money(given - sum)}` : debt() && `, ${words.owed} ${money(debt())}`;
+      const sale = { saleID, till: supply.till?.till, items, prices: day.prices, soldAt: now().toISOString(), day: day.day, meals, kopecks: sum, who, what, text };
+      // A cash sale has no `person`, so the script of an earlier version cannot charge it to an account.
+      if (isCash) Object.assign(sale, { isCash, buyer: buyer.person });
+      else Object.assign(sale, { sequence: Number(remembered("till-number") || 0) + 1, person: buyer.person, secondPortions: [...seconds, ...repeated], budget: budget() });
+      isSelling = true;
+      try {
+        await enqueue(sale);
+      } finally {
+        isSelling = false;
+      }
+      if (!isCash) remembered("till-number", sale.sequence);
+      tried = undefined;
       tell("refused");
-      tell("done", `${words.sold} ${buyer.name}, ${what}, ${money(sum)}${owed}`);
-      next();
-      await status();
-      back();
+      tell("done", `${words.sold} ${text}${more || ""}`);
+      await next();
+      // The usual page would replace the change before it is handed over.
+      if (!isCash) back();
     }
 
     // From the page with a network to the one without, with whoever stands at the till.
-    async function open(typed) {
+    function open(typed) {
       document.getElementById("offline")?.remove();
       online.hidden = document.querySelector("[data-ready]").hidden = true;
       away.hidden = false;
       // The reader may be in the middle of a number, and goes on while the supply is read.
       const field = part("find").querySelector("input"), begun = online.querySelector("[data-card] input");
       if (begun && begun.value !== begun.defaultValue) field.value = begun.value;
+      if (begun) begun.value = begun.defaultValue;
       field.focus();
+      // What is left to do, in its turn among the cards.
+      return () => resume(typed);
+    }
+    async function resume(typed) {
       const answer = await supplied(words.supply);
       supply = answer && await read(answer);
+      part("guest").hidden = !supply;
       await status();
       if (!supply) return;
-      const person = typed?.get("person"), card = typed?.get("card") || "", found = card ? find(card) : [];
-      const pupil = supply.pupils.find((one) => one.person === person) || (found.length === 1 ? found[0] : undefined);
+      if (typed.has("undo")) return undo((await known()).find((sale) => sale.saleID === typed.get("undo")) || { saleID: typed.get("undo"), text: "", kopecks: 0 }, typed.get("reason"));
+      card = typed.get("card") || "";
+      if (typed.has("meal")) return look(card, typed.get("meal"), typed.get("sale"));
+      const person = typed.get("person"), found = card ? find(card) : [];
+      const pupil = typed.has("guest") ? guest : supply.pupils.find((one) => one.person === person) || (found.length === 1 ? found[0] : undefined);
       if (!pupil) return look(card);
       await take(pupil);
       saleID = typed.get("sale") || saleID;
@@ -470,16 +725,18 @@
         if (item && Number(value) > 0) bill.set(item.item, Number(value));
       }
       seconds = new Set(typed.getAll("second").join(" ").split(" ").filter(Boolean));
-      isTried = typed.has("tried") && bill.size > 0;
+      part("given").value = typed.get("given") || "";
+      if (typed.has("tried") && bill.size) tried = typed.get("tried") === "cash" ? "cash" : "account";
       count();
     }
 
     // The network is back: everything is sent, and as soon as nobody stands at the till its usual page comes.
     async function back() {
-      const isSent = await settle(words.settle);
+      const isSent = await settle();
       if (away.hidden) return;
-      await status();
-      const isServing = () => buyer || part("find").querySelector("input").value;
+      // An open list of sales is not drawn anew under the cashier's hand.
+      if (!part("recent").open) await status();
+      const isServing = () => buyer || cardsWaiting || part("recent").open || part("find").querySelector("input").value;
       if (!isSent || isServing() || (await waiting()).length) return;
       // Nothing waited, so nothing was asked: whether there is a network is not known yet.
       const answer = await fetch("/canteen/till", { method: "GET", headers: { accept: "application/json" } }).catch(() => null);
@@ -490,48 +747,58 @@
       }
     }
 
-    function ask(event) {
-      event.preventDefault();
-      const field = event.target.querySelector("input"), text = field.value;
-      // Or the next card would be typed behind this one.
-      field.value = "";
-      opened.then(() => look(text));
+    // The sales that the page lists count, and can be taken back, if the network goes before the next supply comes.
+    async function keepRecent() {
+      const there = new Set((await sent()).map((sale) => sale.saleID));
+      await Promise.all([...online.querySelectorAll("[data-sale]")].filter((row) => !there.has(row.dataset.sale)).map((row) => {
+        const { sale, person, kopecks, budget, day, meals, soldAt } = row.dataset, text = row.querySelector("[data-text]").textContent;
+        return keepSent({ saleID: sale, person, kopecks: Number(kopecks), budget: Number(budget), day, meals: meals.split(" ").filter(Boolean), soldAt: Number(soldAt), isCash: "inCash" in row.dataset, text });
+      }));
     }
-    part("find").addEventListener("submit", ask);
-    part("sell").addEventListener("submit", (event) => { event.preventDefault(); sell(false); });
-    part("second").addEventListener("click", () => sell(true));
-    away.addEventListener("keydown", (event) => { if (event.key === "Escape") next(); });
-    // The reader types into the form of the usual page.
-    addEventListener("submit", (event) => { if (!away.hidden && event.target.matches("[data-card]")) ask(event); }, true);
-    const typed = new URLSearchParams(location.hash.slice(1)), bought = online.querySelector("[data-bill]");
-    // The card was read before anybody knew that there is no network.
-    if (!typed.has("card")) typed.set("card", new URLSearchParams(location.search).get("card") || "");
-    addEventListener("offline", () => { if (away.hidden) opened = open(bought && new URLSearchParams(new FormData(bought))); });
-    addEventListener("online", back);
-    setInterval(() => { if (!away.hidden) back(); }, 15000);
+    let refreshing = Promise.resolve();
+    function refresh() {
+      refreshing = refreshing.then(keepRecent).then(settle).then(status).then(prepare).then(() => {
+        const ready = document.querySelector("[data-ready]");
+        ready.hidden = !away.hidden || !Number(remembered("till"));
+        ready.querySelector("time").textContent = clock(Number(remembered("till")) + Number(remembered("till-clock")));
+      }).catch(() => {});
+    }
 
-    // The sale that has just been paid counts if the network goes before the next supply comes.
-    const last = online.querySelector("[data-last]");
-    async function keepLast() {
-      if (!last) return;
-      const { sale, person, kopecks, day, meals, soldAt } = last.dataset;
-      await keepSent({ saleID: sale, person, kopecks: Number(kopecks), budget: Number(last.dataset.budget), day, meals: meals.split(" ").filter(Boolean), soldAt: Number(soldAt) });
-    }
+    local = {
+      unpaid: () => buyer && total() > 0 && `${whoIs(buyer)}, ${money(total())}`,
+      refusal: () => !part("refused").hidden && part("refused").textContent,
+      card: () => card,
+      less: (tile) => change(tile.value, -1),
+      next: () => { tell("refused"); next(); },
+      takeOver: (typed) => open(typed)(),
+      look, refresh,
+    };
+    part("sell").addEventListener("submit", (event) => { event.preventDefault(); sell(buyer?.isGuest ? "cash" : "account"); });
+    part("cash").addEventListener("click", () => sell("cash"));
+    part("second").addEventListener("click", () => sell(wanted, true));
+    part("given").addEventListener("input", count);
+    part("guest").addEventListener("click", () => { card = ""; tell("done"); take(guest); });
     // A sale that is taken back counts no more: the next page asks for a new supply.
-    last?.addEventListener("submit", () => remembered("till", "0"));
+    online.addEventListener("submit", ({ target }) => { if (target.closest("[data-recent]")) remembered("till", "0"); });
+    addEventListener("offline", () => {
+      const bought = online.querySelector("[data-bill]");
+      if (away.hidden) inTurn(open(new URLSearchParams(bought && !cardsWaiting ? new FormData(bought) : "")));
+    });
+    addEventListener("online", back);
+    setInterval(back, 15000);
 
-    if (typed.has("sale")) history.replaceState(history.state, "", location.pathname);
-    if (!away.hidden || !navigator.onLine || typed.has("sale")) opened = open(typed);
+    // What the worker could not send comes behind the address; a card or a buyer that was asked for without a network, in it.
+    const typed = new URLSearchParams(location.hash.slice(1)), query = new URLSearchParams(location.search), isUnsent = typed.has("sale") || typed.has("undo");
+    for (const name of ["card", "person"]) if (!typed.has(name)) typed.set(name, query.get(name) || "");
+    if (query.has("cash")) typed.set("guest", "1");
+    if (isUnsent) history.replaceState(history.state, "", location.pathname);
+    if (!away.hidden || !navigator.onLine || isUnsent) inTurn(open(typed));
     else {
-      if (new URLSearchParams(location.search).has("sent")) {
+      if (query.has("sent")) {
         online.before(make("p", { className: "notice", role: "status" }, words.sent));
         history.replaceState(history.state, "", location.pathname);
       }
-      keepLast().then(() => settle(words.settle)).then(status).then(prepare).then(() => {
-        const ready = document.querySelector("[data-ready]");
-        ready.hidden = !Number(remembered("till"));
-        ready.querySelector("time").textContent = clock(Number(remembered("till")) + Number(remembered("till-clock")));
-      }).catch(() => {});
+      refresh();
     }
   }
 }

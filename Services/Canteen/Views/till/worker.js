@@ -12,7 +12,7 @@ addEventListener("fetch", (event) => {
   if (request.mode !== "navigate") return;
   // A form comes from our own page; what another site sends is left to the browser, which keeps our cookies from it.
   const isOurs = request.method === "GET" || request.referrer.startsWith(`${location.origin}/`);
-  if (isOurs && (pathname === "/canteen/till" || pathname === "/canteen/till/sales")) event.respondWith(page(request, request.clone()));
+  if (isOurs && /^\/canteen\/till(\/(cash-)?sales|\/sales\/[^/]+\/undoing)?$/.test(pathname)) event.respondWith(page(request, request.clone()));
 });
 
 async function page(request, copy) {
@@ -21,7 +21,12 @@ async function page(request, copy) {
     if (![502, 503, 504].includes(answer.status)) return answer;
   } catch { /* no network */ }
   // Nobody knows whether the sale has arrived: it goes on under its own id.
-  if (copy.method === "POST") return Response.redirect(`/canteen/till#${new URLSearchParams(await copy.formData())}&tried=1`);
+  if (copy.method === "POST") {
+    const typed = new URLSearchParams(await copy.formData()), [, , , kind, undone] = new URL(copy.url).pathname.split("/");
+    if (undone) typed.set("undo", undone);
+    else typed.set("tried", kind === "cash-sales" ? "cash" : "account");
+    return Response.redirect(`/canteen/till#${typed}`);
+  }
   const found = await kept("/canteen/till");
   if (!found) return Response.error();
   const text = (await found.text()).replace("data-away hidden", "data-away");

@@ -1,0 +1,178 @@
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+
+@Suite("Cash, scans and undoings at the till", .serialized, .database(CanteenService.migrations)) struct CashTests {
+    let canteen: CanteenOfTests = CanteenOfTests()
+
+    private func cashier(_ counter: Counter) async throws -> Browser {
+        try await counter.reader(canteen.cashier, sections: ["till"])
+    }
+
+    private func prices() async throws -> PriceList {
+        try await canteen.database.transaction { [canteen] tx in
+            let list: PriceList = PriceList(
+                school: canteen.school, day: canteen.today,
+                served: try MenuOfDay.served(school: canteen.school, day: canteen.today, in: tx),
+                products: try Product.all(of: canteen.school, in: tx))
+            try list.keep(in: tx, at: canteen.now - 600)
+            return list
+        }
+    }
+
+    /// A cup of tea that was sold without the network, a minute before the tests' noon.
+    private func tea(_ sale: UUID, _ list: PriceList, _ more: String = "") -> String {
+        """
+        {"sales":[{"saleID":"\(sale.text)","prices":"\(list.id.text)","soldAt":"2026-11-20T09:46:00Z",\(more)
+        "items":[{"item":"\(canteen.tea.text)","quantity":1}]}]}
+        """
+    }
+
+    private func undoing(_ sale: UUID) -> String {
+        #"{"sales":[{"saleID":"\#(sale.text)","reason":"не тот товар","undoneAt":"2026-11-20T09:46:30Z"}]}"#
+    }
+
+    @Test("Cash is taken once, with change, touches no account, and is given back once") func cash() async throws {
+        try await Counter.story(canteen) { counter in
+            let cashier: Browser = try await cashier(counter)
+            PagesTests.isWhole(try await cashier.get("/canteen/till?cash=1"))
+            let sale: UUID = .v7()
+            func pay(_ given: String, buns: Int = 1) async throws -> Browser.Seen {
+                try await cashier.post(
+                    "/canteen/till/cash-sales", ["sale": sale.text, "item-\(canteen.bun.text)": "\(buns)", "given": given])
+            }
+            for wrong in ["32", "много", "0012345678"] { #expect(try await pay(wrong).status == .unprocessableContent) }
+            for _ in 1...2 { #expect(try await pay("50").body.contains("Сдача: 17,50\u{a0}₽")) }
+            #expect(try await pay("100", buns: 2).status == .conflict)
+            var bill: [String: String] = ["sale": sale.text, "person": canteen.masha.text, "item-\(canteen.bun.text)": "1"]
+            #expect(try await cashier.post("/canteen/till/sales", bill).status == .conflict)
+            bill.merge(["sale": UUID.v7().text, "given": "50"]) { $1 }
+            #expect(try await cashier.post("/canteen/till/sales", bill).status == .unprocessableContent)
+            #expect(try await canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
+            for report in ["goods", "day"] {
+                PagesTests.isWhole(try await cashier.get("/canteen/till/\(report)"))
+                #expect(try await cashier.get("/canteen/till/\(report).json").body.contains("\"takings\":\"32,50\u{a0}₽\""))
+            }
+            let address: String = "/canteen/till/sales/\(sale.text)/undoing"
+            #expect(try await cashier.post(address, ["reason": "не тот товар"]).body.contains("верните 32,50\u{a0}₽"))
+            #expect(try await cashier.post(address, ["reason": "не тот товар"]).status == .conflict)
+            #expect(try await canteen.said(sale) == [CashSaleChanged.name, CashSaleChanged.name])
+            #expect(try await cashier.get("/canteen/till/goods.json").body.contains("\"takings\":\"0\u{a0}₽\""))
+        }
+    }
+
+    @Test("BY-05: with a card shown, cash buys nothing banned, and its meal is not sold again unasked")
+    func withCard() async throws {
+        try await Counter.story(canteen) { counter in
+            try await canteen.serve()
+            let ban: ChangeBans = ChangeBans(
+                child: canteen.masha, change: .set(Ban(scope: .product, name: "Булочка")), by: canteen.mother)
+            _ = try await canteen.database.transaction { try ban.run(in: $0, canteen.outbox, at: canteen.now) }
+            let cashier: Browser = try await cashier(counter)
+            let list: PriceList = try await prices()
+            let lunches: [PriceList.Item] = list.items.filter { $0.meal == .lunch }
+            let lunch: UUID = try #require(lunches.first).item
+            func pay(_ item: UUID, at way: String = "cash-sales", second: String = "") async throws -> Browser.Seen {
+                try await cashier.post(
+                    "/canteen/till/\(way)",
+                    ["sale": UUID.v7().text, "person": canteen.masha.text, "item-\(item.text)": "1", "second": second])
+            }
+            #expect(try await pay(canteen.bun).body.contains("Запретили родители: Булочка"))
+            #expect(try await pay(lunch).status == .ok)
+            for way in ["cash-sales", "sales"] { #expect(try await pay(lunch, at: way).status == .conflict) }
+            #expect(try await pay(lunch, second: "lunch").status == .ok)
+        }
+    }
+
+    @Test("A card alone sells its meal once; a diet, a name and a missing meal sell nothing") func scans() async throws {
+        try await Counter.story(canteen) { counter in
+            try await canteen.serve()
+            let cashier: Browser = try await cashier(counter)
+            func scan(_ text: String, _ meal: MealKind = .lunch, as sale: UUID = .v7()) async throws -> String {
+                let page: Browser.Seen = try await cashier.post(
+                    "/canteen/till/scans", ["sale": sale.text, "card": text, "meal": meal.rawValue])
+                PagesTests.isWhole(page)
+                return page.body
+            }
+            let card: String = CanteenOfTests.mashasCard
+            #expect(try await scan("0270000001").contains("data-bill"))
+            #expect(try await scan(card, .secondDinner).contains("data-bill"))
+            try await canteen.database.execute(
+                """
+                insert into diet (id, person_id, kind, what, said_by, said_at)
+                values (\(UUID.v7()), \(canteen.masha), 'allergy', 'орехи', \(canteen.mother), \(canteen.now))
+                """)
+            let stopped: String = try await scan(card)
+            #expect(stopped.contains("аллергия: орехи") && stopped.contains(#"inputmode="numeric" value="1""#))
+            #expect(try await canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
+            try await canteen.database.execute("delete from diet")
+            let sale: UUID = .v7()
+            async let answered: Void = counter.accepting(sale)
+            let sold: String = try await scan(card, as: sale)
+            try await answered
+            #expect(sold.contains(#"<b class="sold-to">I44F2EUE1"#) && !sold.contains("data-bill"))
+            #expect(try await scan(card).contains("Обед второй раз не продан"))
+            #expect(try await canteen.database.rows("select id from sale", as: UUID.self) == [sale])
+        }
+    }
+
+    @Test("BY-01: what was taken back offline is never charged, or returns once") func offlineUndoings() async throws {
+        try await Counter.story(canteen) { counter in
+            let cashier: Browser = try await cashier(counter)
+            let list: PriceList = try await prices()
+            func isKept(_ kind: String, _ body: String) async throws -> Bool {
+                try await cashier.postJSON("/canteen/till/offline-\(kind)", body).body.contains(#""isKept":true"#)
+            }
+            let buyer: String = #""person":"\#(canteen.masha.text)","#
+            let unsent: UUID = .v7()
+            for _ in 1...2 {
+                #expect(try await isKept("sales", tea(unsent, list, buyer + #""undoneBecause":"не тот товар","#)))
+                #expect(try await isKept("undoings", undoing(unsent)))
+            }
+            #expect(try await canteen.sale(unsent)?.state == .undone)
+            #expect(try await canteen.said(unsent).isEmpty)
+
+            let sent: UUID = .v7()
+            #expect(try await isKept("sales", tea(sent, list, buyer)))
+            #expect(try await !isKept("undoings", undoing(sent)))
+            try await canteen.accept(sent)
+            for _ in 1...2 { #expect(try await isKept("undoings", undoing(sent))) }
+            #expect(try await canteen.said(sent) == [Charge.name, SaleCompleted.name, WithdrawCharge.name])
+            #expect(try await isKept("undoings", undoing(.v7())))
+        }
+    }
+
+    @Test("A drawer's count is mended by a sale that arrives late, and the day's cash is held against the books")
+    func drawer() async throws {
+        try await Counter.story(canteen) { counter in
+            let cashier: Browser = try await cashier(counter)
+            let list: PriceList = try await prices()
+            #expect(try await cashier.post("/canteen/till/shift", ["counted": "-1"]).status == .unprocessableContent)
+            #expect(try await cashier.post("/canteen/till/shift", ["float": "500", "counted": "515"]).status == .seeOther)
+            #expect(try await cashier.get("/canteen/till/shift").body.contains("Излишек: 15\u{a0}₽"))
+            let late: String = tea(.v7(), list)
+            for _ in 1...2 { _ = try await cashier.postJSON("/canteen/till/offline-cash-sales", late) }
+            for report in ["shift", "day"] {
+                let page: Browser.Seen = try await cashier.get("/canteen/till/\(report)")
+                PagesTests.isWhole(page)
+                #expect(page.body.contains("С продажами сходится"), "\(report)")
+            }
+            for (version, kopecks, words) in [(1, 0, "а кассы к тому времени приняли 15"), (2, 1_500, "учёта: 15")] {
+                let booked: Received<DayBooked> = Received(
+                    DayBooked(
+                        bookID: .v7(), version: Int64(version), schoolID: canteen.school, day: canteen.today, count: 0,
+                        amount: .zero, until: canteen.now + 60, cash: Money(kopecks: Int64(kopecks))))
+                try await canteen.database.transaction { try BookedDay.remember(booked, in: $0) }
+                #expect(try await cashier.get("/canteen/till/day").body.contains(words))
+            }
+        }
+    }
+}
