@@ -115,8 +115,11 @@ import Web
                 "gradebook", "timetable", "class", "groups", "class-meals", "class-books", "class-services", "invitations", "arrivals", "meals",
                 "consents", "my-books", "my-account", "visitors", "roll-call", "early-leave", "reports",
             ])
-        #expect(StaffSections.of([.cashier]) == ["timetable", "till", "refunds", "meals", "my-books", "my-account", "visitors"])
-        #expect(StaffSections.of([.librarian]) == ["timetable", "library-desk", "meals", "my-books", "my-account", "visitors", "roll-call"])
+        #expect(
+            StaffSections.of([.cashier]) == ["timetable", "till", "refunds", "meals", "my-books", "my-account", "visitors"])
+        #expect(
+            StaffSections.of([.librarian])
+                == ["timetable", "library-desk", "meals", "my-books", "my-account", "visitors", "roll-call"])
     }
 
     @Test(

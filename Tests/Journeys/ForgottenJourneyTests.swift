@@ -101,8 +101,8 @@ import Testing
             }
             try await bring(withLeavers: true)
             let people = try await identity.database.read { try People(in: $0) }
-            try await Self.wait(six, "ledger", for: 2,
-                "select count(*) from meals_account where is_open and not is_staff")
+            try await Self.wait(
+                six, "ledger", for: 2, "select count(*) from meals_account where is_open and not is_staff")
             try await Self.live(people, six)
             try await Self.wait(six, "notifier", for: 3, "select count(*) from notice where kind in ('mark', 'entered')")
             try await six.member("notifier").database.transaction { try Self.keepAsEarlierVersions(people, in: $0) }

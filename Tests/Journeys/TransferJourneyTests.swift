@@ -184,7 +184,8 @@ import Testing
             // The account went along, number, money and all.
             let school = try await identity.database.rows("select school_id from pupil where person_id = \(child)", as: UUID.self)
             try await eventually(within: .seconds(30), "the account is at the pupil's school") {
-                try await ledger.database.rows("select school_id from meals_account where not is_staff", as: UUID.self) == school
+                try await ledger.database.rows(
+                    "select school_id from meals_account where not is_staff", as: UUID.self) == school
             }
             let balances: [Money] = try await ledger.database.rows(
                 "select balance from meals_account where not is_staff", as: Money.self)

@@ -69,7 +69,8 @@ struct FedDay: Sendable, Equatable {
             from (
                 select m.sale_id, m.person_id, m.day, m.meal, sum(m.cost) as cost, sum(m.subsidy) as subsidy,
                     sum(m.budget) as budget
-                from \(booked.movements(of: people)) m where not m.is_staff group by m.sale_id, m.person_id, m.day, m.meal
+                from \(booked.movements(of: people)) m where not m.is_staff
+                group by m.sale_id, m.person_id, m.day, m.meal
             ) sold group by person_id, day having sum(cost) <> 0 or sum(subsidy) <> 0
             """
         ) { row in

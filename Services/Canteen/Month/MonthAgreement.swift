@@ -100,7 +100,8 @@ struct AgreementShown: Encodable, Sendable, Equatable {
         let format = naming.visit.format
         let counted = naming.booked.until.map { format.moment($0, now: visit.now) } ?? ""
         (state, isWrong, isWaiting) = (agreement.state.rawValue, agreement.state == .differs, agreement.state == .waiting)
-        let sums = [agreement.sold - agreement.buffet - agreement.staff, agreement.buffet, agreement.sold].map(format.money)
+        let meals: Money = agreement.sold - agreement.buffet - agreement.staff
+        let sums = [meals, agreement.buffet, agreement.sold].map(format.money)
         let verdict =
             switch agreement.state {
             case .agrees where agreement.staff != .zero:

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The data that a till needs to sell offline: the goods of today and the next days, and the pupils and staff who may buy.
+/// The data that a till needs to sell offline: the goods of today and the next days, and who may buy.
 struct TillSupply: Encodable, Sendable {
     struct OnDay: Encodable, Sendable {
         let day: Day
@@ -79,7 +79,8 @@ struct TillSupply: Encodable, Sendable {
             served.append(meals)
             days.append(OnDay(day: day, prices: list.id, items: list.items))
         }
-        let children = try Directory.pupils(ofSchool: school.id, in: tx).filter { !$0.hasLeft }
+        let children =
+            try Directory.pupils(ofSchool: school.id, in: tx).filter { !$0.hasLeft }
             + StaffAccount.buyers(at: school.id, in: tx)
         let ids = children.map(\.id)
         let cards = try KnownCard.numbers(of: ids, in: tx)

@@ -10,6 +10,11 @@ struct TopUpShares: Sendable {
     let accounts: [Account]
 
     init(with account: Account, for visit: Visit, in transaction: borrowing Transaction) throws {
+        // The children's other parent can read a shared payment, and must not read of a staff account.
+        guard !account.isStaff else {
+            self.accounts = []
+            return
+        }
         let children: [UUID] = try Directory.children(of: visit.viewer, .topUpByCard, at: visit.now, in: transaction)
             .map(\.id).filter { $0 != account.personID }
         let found: [Account] = children.isEmpty ? [] : try transaction.accounts(.children(children), at: visit.now)

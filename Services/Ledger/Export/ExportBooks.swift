@@ -92,7 +92,8 @@ struct ExportBooks {
             try tx.records(
                 """
                 select m.number, m.pupil_code, m.is_open, m.balance, m.daily_limit,
-                    case when m.is_staff then 'сотрудник' else coalesce(p.grade::text || p.letter, '') end as class_name,
+                    case when m.is_staff then 'сотрудник'
+                        else coalesce(p.grade::text || p.letter, '') end as class_name,
                     m.balance - since.of_start as opening, m.balance - since.of_end as closing
                 from meals_account m left join \(Directory.pupilsInClasses) p on p.person_id = m.person_id
                 cross join lateral (

@@ -90,7 +90,8 @@ import Testing
                 personID: accountant, version: 1, roles: [RoleHeld(schoolID: canteen.school, role: .accountant)],
                 children: [])
             _ = try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
-            let page: String = try await counter.reader(accountant, sections: ["desk"]).get("/canteen/staff-accounts").body
+            let reader: Browser = try await counter.reader(accountant, sections: ["desk"])
+            let page: String = try await reader.get("/canteen/staff-accounts").body
             #expect(page.contains("Орлова") && page.contains("/staff-accounts/5550001112"))
             #expect(!page.contains("0270000001") && !page.contains("[["))
             let cashier: Browser = try await counter.reader(canteen.cashier, sections: ["till"])

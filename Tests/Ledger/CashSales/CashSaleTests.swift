@@ -13,7 +13,9 @@ import Testing
 
 extension SchoolOfTests {
     /// A lunch for 110 roubles; what is paid beyond that is the buffet's.
-    fileprivate func inCash(_ roubles: Int64, on day: Day, id: UUID = .v7(), isUndone: Bool = false) -> CashSaleChanged {
+    fileprivate func inCash(
+        _ roubles: Int64, on day: Day, id: UUID = .v7(), isUndone: Bool = false
+    ) -> CashSaleChanged {
         let lunch: SoldPortions = SoldPortions(meal: "lunch", ration: "5-11 классы", price: .roubles(110), quantity: 1)
         return CashSaleChanged(
             saleID: id, schoolID: school, day: day, amount: .roubles(roubles), what: "Обед",

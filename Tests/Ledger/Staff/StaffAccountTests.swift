@@ -50,7 +50,10 @@ extension SchoolOfTests {
         try await school.decide([lunch])
         let month: Month = Month(of: school.today)
         let acts: [Money] = try await school.database.read { [school] in
-            try [$0.supplierAct(of: school.school, month: month).total, $0.supplierAct(of: second, month: month).shares.staff]
+            try [
+                $0.supplierAct(of: school.school, month: month).total,
+                $0.supplierAct(of: second, month: month).shares.staff,
+            ]
         }
         #expect(acts == [.zero, .roubles(100)])
 
