@@ -33,9 +33,9 @@ struct AutoTopUpForms: Sendable {
 
     private func agree(_ visit: Visit) async throws -> Answer {
         let child: UUID = try visit.uuid("child")
-        guard let settle, let account = try await database.read({ try $0.account(of: child, at: visit.now) }) else {
-            throw Problem.notFound
-        }
+        guard let settle, let account = try await database.read({ try $0.account(of: child, at: visit.now) }),
+            !account.isStaff
+        else { throw Problem.notFound }
         let reader: FormReader = try await visit.formReader()
         let inputs = ConsentInputs()
         var errors = FieldErrors()

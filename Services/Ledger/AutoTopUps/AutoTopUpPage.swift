@@ -72,7 +72,7 @@ extension AutoTopUpPage {
         let taken: Money
 
         init?(_ child: UUID, _ payer: UUID, _ shops: CardShops?, in tx: borrowing Transaction, at now: Date) throws {
-            guard let account = try tx.account(of: child, at: now) else { return nil }
+            guard let account = try tx.account(of: child, at: now), !account.isStaff else { return nil }
             self.account = account
             purchases = try tx.recentPurchases(of: account.id)
             terms = try tx.cardTerms(of: account.schoolID)

@@ -107,6 +107,7 @@ extension SchoolOfTests {
             }
             let topUp: String = "/ledger/children/\(teacher.text)/top-up"
             #expect(try await own.get(topUp).body.contains("/ledger/my-account"))
+            #expect(try await own.get("/ledger/children/\(teacher.text)/auto-top-up").status == .notFound)
             let family: String = try await own.get("/ledger/money.json").body
             #expect(family.contains("0270000003") && !family.contains(account.number))
 
