@@ -75,6 +75,7 @@ struct JournalRoutes {
             try await remarks.withdraw($0)
         }
         GroupRoutes.add(to: &book, database, outbox)
+        PlacementRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         book.page("/journal/groups/{group}/gradebook", .enterLessons, about: .group(parameter: "group"), inputs: GradebookPage.query) {
             try await GradebookPage(for: $0, database)
         }

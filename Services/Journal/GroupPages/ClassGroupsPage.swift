@@ -136,7 +136,8 @@ extension ClassGroupsPage {
             let chosen = form.reader?.sentText(of: input) ?? now
             let choices =
                 groups.map { (value: $0.id.text, title: $0.title) } + [(value: GroupInputs.Place.nowhere.text, title: visit.tr("no group"))]
-            let trouble = places.isEmpty ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil
+            let isLacking: Bool = places.isEmpty && division.isCompulsory
+            let trouble = isLacking ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil
             return Row(
                 number: number + 1, name: name, field: input.name, wasField: inputs.was.row(input.name).name, was: now,
                 places: choices.map { Place(value: $0.value, words: "\(name): \($0.title)", isChosen: $0.value == chosen) },
@@ -145,7 +146,7 @@ extension ClassGroupsPage {
         func names(_ fits: ([UUID]) -> Bool) -> String {
             read.pupils.filter { fits(division.places[$0.id] ?? []) }.map { $0.listedName }.joined(separator: ", ")
         }
-        let none = names { $0.isEmpty }
+        let none = division.isCompulsory ? names { $0.isEmpty } : ""
         let two = names { $0.count > 1 }
         return Division(
             id: "division-\(index)", subject: division.subject,

@@ -56,6 +56,8 @@ struct GroupsPage: Page {
     let hasFoundings: Bool
     /// The addresses of the pages that propose groups and teachers, for schools that have just begun a new year.
     let newYears: [String]
+    /// A notice for each school that the user manages and that has empty subgroups.
+    let emptySubgroups: [EmptySubgroups]
 }
 
 extension GroupsPage {
@@ -89,6 +91,7 @@ extension GroupsPage {
         ].compactMap(\.self)
         isEmpty = parts.isEmpty
         newYears = read.turned.filter(read.managed.contains).map { Routes.address("/journal/schools/{school}/new-year", $0) }
+        emptySubgroups = read.unplaced.compactMap { EmptySubgroups($1, of: $0, mayManage: true, offersGroups: false, visit) }
         foundings = read.schools.filter { read.managed.contains($0.id) }.map { school in
             let inputs = GroupInputs.founding
             let form = sent.ifSent(school.id == sentTo)
@@ -117,6 +120,7 @@ extension GroupsPage {
         /// The schools that have changed their year since this July.
         let turned: [UUID]
         let managed: Set<UUID>
+        let unplaced: [(school: UUID, pupils: UnplacedPupils)]
 
         init(_ viewer: Viewer, _ today: Day, in tx: borrowing Transaction) throws {
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
@@ -143,6 +147,9 @@ extension GroupsPage {
             self.troubles = troubles
             self.turned = turned
             managed = Set(try Directory.schools(of: viewer, .manageGroups, in: tx).map(\.id))
+            unplaced = try managed.sorted().map {
+                ($0, try UnplacedPupils(SchoolTimetable.of(school: $0, in: tx), today: today, in: tx))
+            }
         }
     }
 }

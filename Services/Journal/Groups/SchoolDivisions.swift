@@ -13,6 +13,9 @@ package struct SchoolDivisions: Sendable {
         package let groups: [GroupRecord]
         /// The groups of each pupil of the class: none and two are both wrong.
         package let places: [UUID: [UUID]]
+
+        /// Whether a pupil must be in one of the groups; in an elective he need not.
+        package var isCompulsory: Bool { CompulsorySubject.isCompulsory(subject, subgroups: groups.count) }
     }
 
     /// How many learn in each group.
@@ -52,7 +55,11 @@ package struct SchoolDivisions: Sendable {
     /// By class, how many pupils are in no group or in two for some subject. Classes without such pupils are left out.
     package var troubles: [UUID: Int] {
         divisions.mapValues { divisions in
-            Set(divisions.flatMap { $0.places.filter { $0.value.count != 1 }.keys }).count
+            let wrong: [UUID] = divisions.flatMap { division in
+                let isCompulsory: Bool = division.isCompulsory
+                return division.places.filter { $0.value.count > 1 || $0.value.isEmpty && isCompulsory }.keys
+            }
+            return Set(wrong).count
         }.filter { $0.value > 0 }
     }
 }

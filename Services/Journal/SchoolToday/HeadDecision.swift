@@ -36,6 +36,18 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: next.open.allSatisfy { $0.absence == first.absence } ? next.address(of: first) : next.address, isMain: true)
     }
 
+    /// Returns a line for the pupils who lack a subject because they are in none of its subgroups.
+    static func placement(_ unplaced: UnplacedPupils, of school: UUID, _ visit: Visit) -> HeadDecision? {
+        let lacking: [UnplacedPupils.Division] = unplaced.lacking
+        guard let first = lacking.first, let pupil = first.pupils.first else { return nil }
+        let more: String? = lacking.count > 1 || first.pupils.count > 1 ? "…" : nil
+        let detail: [String?] = [first.isEmpty ? nil : pupil.listedName, pupil.className?.text, first.subject, more]
+        return HeadDecision(
+            text: visit.trn(unplaced.count, "%d pupil is in no subgroup", "%d pupils are in no subgroup"),
+            detail: detail.compactMap(\.self).joined(separator: ", "), action: visit.tr("Place them"),
+            address: UnplacedPupils.address(school))
+    }
+
     /// Returns a line for the class with the largest share of ill pupils; nil unless a class has many ill.
     static func illness(_ classes: [ClassPresence], _ visit: Visit) -> HeadDecision? {
         let ill = classes.filter(\.isMuchIll).sorted { $0.ill * $1.all > $1.ill * $0.all }

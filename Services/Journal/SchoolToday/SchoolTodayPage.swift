@@ -64,6 +64,7 @@ extension SchoolTodayPage {
         let teachers: [UUID: PersonRecord]
         let rules: AssessmentRules
         let administers: Bool
+        let unplaced: UnplacedPupils
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             let day = visit.today
@@ -84,6 +85,7 @@ extension SchoolTodayPage {
             gradebooks = try SchoolGradebooks(timetable, classes, today: day, in: tx)
             teachers = try Directory.people(gradebooks.teacherIDs.union(timetable.teacherIDs).sorted(), in: tx)
             rules = try AssessmentRules.of(school: school, in: tx)
+            unplaced = try UnplacedPupils(timetable, today: day, in: tx)
         }
     }
 
@@ -101,8 +103,10 @@ extension SchoolTodayPage {
         schools = links.count < 2 ? nil : LinkRow(visit.tr("Schools"), links)
         search = SchoolSearchForm(id)
         warnings = read.administers ? Routes.address("/identity/schools/{school}/warnings", id) : nil
-        decisions = [HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit), HeadDecision.illness(read.presence, visit)]
-            .compactMap(\.self)
+        decisions = [
+            HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit),
+            HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),
+        ].compactMap(\.self)
         otherDecisions = Part(
             title: visit.tr("Questions, visitors and transfers"),
             fragment: Routes.address("/notifier/decisions/lines", query: ["shown": HeadDecision.maximumShown - decisions.count]),

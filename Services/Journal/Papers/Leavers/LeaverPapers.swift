@@ -59,12 +59,33 @@ struct LeaverPapers: Sendable {
             """, as: Given.self)
         let marked = marks.map(\.subject) + results.filter { $0.year == parts.year.year }.map(\.subject)
         // The timetable of a year that is over may be gone, or be that of other children.
-        let taught = visit.today <= parts.year.ends || marked.isEmpty ? timetable.subjects(of: home, inYearWith: day) : []
+        let isPlanned: Bool = visit.today <= parts.year.ends || marked.isEmpty
+        let taught = try isPlanned ? Self.subjects(of: child.id, in: home, on: day, timetable, in: tx) : []
         (self.child, self.leaving, self.parts, self.className) = (child, leaving, parts, className)
         (self.marks, self.results, subjects) = (marks, results, Self.sorted(marked + taught))
         birthday = try Birthdays.of([child.id], in: tx)[child.id]
         head = try PaperHead(school: school, schoolClass: nil, parts.year, of: parts, isIssuedToday: true, visit, in: tx)
         rules = try AssessmentRules.of(school: school, in: tx)
+    }
+
+    /// Returns the subjects of a pupil's year: those of his class and his groups, and those in which he lacked a group.
+    private static func subjects(
+        of pupil: UUID, in home: UUID, on day: Day, _ timetable: SchoolTimetable, in tx: borrowing Transaction
+    ) throws -> [String] {
+        let begin: Day = timetable.calendar.firstDay(ofYearWith: day)
+        let stays: [GroupPeople.Learner] = try OwnGroups.of([pupil], in: tx).stays(of: pupil)
+        let own: Set<UUID> = Set(stays.filter { begin <= ($0.until ?? begin) }.map(\.groupID))
+        let parts: [SchoolTimetable.Part] = timetable.parts(of: home, inYearWith: day)
+        let records: [UUID: GroupRecord] = try Directory.groups(parts.map(\.id), in: tx)
+        let hours: SubgroupHours = SubgroupHours(timetable, from: day)
+        let attended: [SchoolTimetable.Part] = parts.filter { part in
+            guard !part.isWhole, !own.contains(part.id) else { return true }
+            guard let subject = records[part.id]?.subject else { return false }
+            let subgroups: Int = records.values.count { $0.kind == .subgroup && $0.subject == subject }
+            return CompulsorySubject.isCompulsory(subject, subgroups: subgroups) && hours.isFree(for: part.id, beside: own)
+        }
+        return timetable.subjects(of: home, inYearWith: day)
+            + attended.flatMap { timetable.subjects(of: home, part: $0.id, inYearWith: day) }
     }
 
     /// Returns the statement («Выписка»): the last year's marks, period by period, and its results so far (MV-5).

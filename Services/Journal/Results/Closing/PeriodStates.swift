@@ -37,6 +37,8 @@ struct PeriodStates: Sendable {
         /// The temporary reopenings in force today.
         let openings: [Opening]
         let missing: [Missing]
+        /// How many pupils lack a result because they are in no subgroup of its subject.
+        let unplaced: Int
         /// The number of missing results per teacher, the largest first; a nil teacher means that there is none.
         let owing: [(teacher: PersonRecord?, count: Int)]
         /// The day of each of the period's lessons that has not begun yet.
@@ -124,9 +126,8 @@ struct PeriodStates: Sendable {
                     record: record, part: own, days: days, pupils: (stays[record.id] ?? []).filter { $0.includes(day) }.map(\.personID))
             }
         }
-        let unset = try SchoolGradebooks(timetable, spans, in: parts.days(of: part), today: visit.today, in: tx).all.filter {
-            $0.missing > 0
-        }
+        let books = try SchoolGradebooks(timetable, spans, in: parts.days(of: part), today: visit.today, in: tx)
+        let unset = books.all.filter { $0.missing > 0 }
         let teachers = try Directory.people(Set(unset.flatMap(\.teachers)).sorted(), in: tx)
         var parallels: [Parallel] = []
         for (grade, classes, parts, own) in grades {
@@ -141,7 +142,7 @@ struct PeriodStates: Sendable {
                     takenBack: takenBack,
                     openings: decisions.openings.filter { $0.key == key }.map { opening in
                         Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
-                    }, missing: missing,
+                    }, missing: missing, unplaced: Set(classes.compactMap { books.unplaced[$0.id] }.flatMap { $0.values.joined() }).count,
                     owing: named.sorted {
                         ($1.count, NameOrder($0.teacher?.name)) < ($0.count, NameOrder($1.teacher?.name))
                     },

@@ -24,6 +24,8 @@ struct PeriodsPage: Page {
         let teachers: [Missing]
         /// The count of missing results as text, `не выставлено 24`; nil when nothing is missing.
         let missingWords: String?
+        /// The link to the pupils who lack a result because they are in no subgroup; nil if there are none.
+        let unplaced: ReportLink?
         let closing: Confirmation?
         let openingAddress: String
         let opening: [Field]
@@ -125,6 +127,7 @@ extension PeriodsPage {
         }
         let count = parallel.missing.reduce(0) { $0 + $1.count }
         let missing = MissingResults.words(count, visit)
+        let unplaced: String? = MissingResults.words(unplaced: parallel.unplaced, visit)
         let name = visit.tr("Grade %@", parallel.grade)
         let query: TeacherAddress.Query = ["year": year, "part": parallel.part.key, "grade": parallel.grade, "shown": read.part.key]
         return Parallel(
@@ -143,12 +146,12 @@ extension PeriodsPage {
                 return Missing(
                     title: teacher?.name.initials ?? visit.tr("Without a teacher"), count: count,
                     address: address.page(KeepingReport.self))
-            }, missingWords: missing,
+            }, missingWords: missing, unplaced: unplaced.map { ReportLink($0, UnplacedPupils.address(school)) },
             closing: parallel.closed == nil || parallel.isOpen
                 ? Confirmation(
                     id: "close-\(parallel.grade)", button: visit.tr("Close"), heading: "\(name), \(parallel.title)",
                     sentence: [
-                        early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." },
+                        early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }, unplaced.map { $0 + "." },
                         visit.tr("Teachers will change nothing there any more; you can correct, and open it again with a reason."),
                     ].compactMap(\.self).joined(separator: " "),
                     action: Routes.address("/journal/schools/{school}/closings", school, query: query),

@@ -94,6 +94,8 @@ struct SchoolGradebooks: Sendable {
     let spans: [UUID: Span]
     /// All gradebooks, sorted by class, subject and group.
     let all: [Gradebook]
+    /// By class and subject, the pupils who lack a period mark and are in none of the subject's subgroups.
+    let unplaced: [UUID: [String: Set<UUID>]]
     private let today: Day
     /// Today's teachers, who may write in the gradebook, by group and then by subject.
     private let appointed: [UUID: [String: Set<UUID>]]
@@ -136,6 +138,7 @@ struct SchoolGradebooks: Sendable {
             }
             return settled
         }.sorted { order($0) < order($1) }
+        unplaced = results.mapValues(\.unplaced)
         self.period = period
         self.classes = classes
         self.spans = Dictionary(spans.map { ($0.record.id, $0) }) { $1 }
@@ -157,7 +160,12 @@ struct SchoolGradebooks: Sendable {
             for index in (own[subject] ?? []).sorted(by: { order($0) < order($1) }) {
                 var learners = rest
                 if let part = books[index].part, !part.isWhole {
-                    learners.formIntersection((members[part.id] ?? []).filter { $0.isThere(on: day) }.map(\.personID))
+                    // The group that a pupil has got only later answers for the result that he still lacks.
+                    let late: Set<UUID> = results?.groupless[subject] ?? []
+                    let stays: [GroupPeople.Learner] = (members[part.id] ?? []).filter {
+                        $0.isThere(on: day) || late.contains($0.personID) && day <= ($0.until ?? day)
+                    }
+                    learners.formIntersection(stays.map(\.personID))
                 }
                 rest.subtract(learners)
                 books[index].learners[id] = learners

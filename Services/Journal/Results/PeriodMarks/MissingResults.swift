@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -12,6 +13,10 @@ struct MissingResults: Sendable {
     private(set) var unmarked: [String] = []
     /// The subjects that await results although they have neither marks nor results yet.
     private(set) var blank: Set<String> = []
+    /// By subject, those of `lacking` who were in none of its subgroups when the part ended, or are in none today.
+    private(set) var groupless: [String: Set<UUID>] = [:]
+    /// Those of `groupless` who have got no subgroup since, so that no teacher can set their result.
+    private(set) var unplaced: [String: Set<UUID>] = [:]
 
     /// The number of missing results in each subject that lacks any.
     var counts: [String: Int] { lacking.mapValues(\.count).filter { $0.value > 0 } }
@@ -19,6 +24,10 @@ struct MissingResults: Sendable {
 
     static func words(_ count: Int, _ visit: Visit) -> String? {
         count == 0 ? nil : visit.trn(count, "%d mark is missing", "%d marks are missing")
+    }
+
+    static func words(unplaced count: Int, _ visit: Visit) -> String? {
+        count == 0 ? nil : visit.trn(count, "%d pupil is in no subgroup", "%d pupils are in no subgroup")
     }
 
     /// A class and the part of the year in which missing results are looked for.
@@ -51,14 +60,10 @@ struct MissingResults: Sendable {
             taught[one.classID] = groups
         }
         var found: [UUID: MissingResults] = [:]
-        // Parts that are asked about together end on one day; only before they begin do their counting days differ.
-        var byDay: [Day: [UUID: [ChildRecord]]] = [:]
-        for (day, some) in Dictionary(grouping: asked, by: { $0.days.countingDay(today: today) }) {
-            let divided = some.flatMap { (taught[$0.classID] ?? [:]).values }.filter { !$0.contains(nil) }
-            byDay[day] = try Directory.members(ofGroups: Set(divided.joined().compactMap(\.self)).sorted(), on: day, in: tx)
-        }
+        let divided: [Set<UUID?>] = taught.values.flatMap(\.values).filter { !$0.contains(nil) }
+        let subgroups: Subgroups = try Subgroups(Set(divided.joined().compactMap(\.self)).sorted(), in: tx)
         for one in asked {
-            let members = byDay[one.days.countingDay(today: today)] ?? [:]
+            let day: Day = one.days.countingDay(today: today)
             var missing = MissingResults()
             for (subject, groups) in (taught[one.classID] ?? [:]).sorted(by: { $0.key < $1.key }) {
                 let done = done[one.classID]?[subject]?.pupils
@@ -69,13 +74,48 @@ struct MissingResults: Sendable {
                     }
                     missing.blank.insert(subject)
                 }
-                var learners = Set(one.pupils)
-                if !groups.contains(nil) { learners.formIntersection(groups.compactMap(\.self).flatMap { members[$0] ?? [] }.map(\.id)) }
-                missing.lacking[subject] = learners.subtracting(done ?? [])
+                let unset: Set<UUID> = Set(one.pupils).subtracting(done ?? [])
+                missing.lacking[subject] = unset
+                guard !groups.contains(nil) else { continue }
+                let ids: [UUID] = groups.compactMap(\.self)
+                let members: Set<UUID> = unset.filter { !subgroups.of($0, on: day).isDisjoint(with: ids) }
+                let groupless: Set<UUID> = subgroups.owing(subject, in: ids, among: unset.subtracting(members), on: day, one.plan)
+                missing.lacking[subject] = members.union(groupless)
+                missing.groupless[subject] = groupless
+                missing.unplaced[subject] = groupless.filter { subgroups.of($0, from: day).isDisjoint(with: ids) }
             }
             found[one.classID] = missing
         }
         return found
+    }
+
+    /// The members of the groups in which classes learn some subjects.
+    private struct Subgroups {
+        private let stays: OwnGroups
+        /// The groups that divide a class, unlike courses and clubs.
+        private let dividing: Set<UUID>
+
+        init(_ groups: [UUID], in tx: borrowing Transaction) throws {
+            stays = OwnGroups(try GroupPeople.learners(of: groups, in: tx))
+            dividing = Set(try Directory.groups(groups, in: tx).values.filter { $0.kind == .subgroup }.map(\.id))
+        }
+
+        func of(_ pupil: UUID, on day: Day) -> Set<UUID> {
+            Set(stays.stays(of: pupil).filter { $0.isThere(on: day) }.map(\.groupID))
+        }
+
+        /// A pupil's groups on a day or later.
+        func of(_ pupil: UUID, from day: Day) -> Set<UUID> {
+            Set(stays.stays(of: pupil).filter { day <= ($0.until ?? day) }.map(\.groupID))
+        }
+
+        /// Returns those of the pupils outside a subject's groups who have to learn it all the same.
+        func owing(_ subject: String, in groups: [UUID], among pupils: Set<UUID>, on day: Day, _ plan: ClassPlan) -> Set<UUID> {
+            let own: [UUID] = groups.filter(dividing.contains)
+            guard !pupils.isEmpty, CompulsorySubject.isCompulsory(subject, subgroups: own.count) else { return [] }
+            let hours: SubgroupHours = SubgroupHours(plan.timetable, from: day)
+            return pupils.filter { pupil in own.contains { hours.isFree(for: $0, beside: of(pupil, on: day)) } }
+        }
     }
 
     /// The groups that learn each subject; a nil group stands for the whole class.

@@ -22,17 +22,26 @@ struct ImportTimetablePage: Page {
     let taken: String?
     /// A sentence on how many lessons were left out because their class is unknown.
     let left: String?
+    let emptySubgroups: EmptySubgroups?
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let calendar = try await database.read { try SchoolCalendar.of(school: school, in: $0) }
+        let (calendar, unplaced) = try await database.read { tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
+            return (timetable.calendar, try UnplacedPupils(timetable, today: visit.today, in: tx))
+        }
         let first = max(visit.today, calendar.firstDay(ofYearWith: visit.today))
         title = visit.tr("Bring in a timetable")
         file = form.field(TimetableImporter.file)
         from = form.field(TimetableImporter.from, first)
         address = Routes.address("/journal/schools/{school}/timetable-files", school)
-        taken = visit.isAsked(Self.query.taken) ? visit.tr("The timetable is taken. Families and teachers see it already.") : nil
+        emptySubgroups = EmptySubgroups(unplaced, of: school, mayManage: true, visit)
+        let words: String =
+            emptySubgroups == nil
+            ? visit.tr("The timetable is taken. Families and teachers see it already.")
+            : visit.tr("The timetable is taken. It remains to fill the subgroups.")
+        taken = visit.isAsked(Self.query.taken) ? words : nil
         left = visit.query(Self.query.left).map {
             visit.trn($0, "%d lesson has no class here and was left out.", "%d lessons have no class here and were left out.")
         }

@@ -112,8 +112,10 @@ import Web
             pupils.append(pupil)
             let values = random.chance(50) ? ["5", "5", "5", "4", "осв"] : ["5", "4", "4", "3", "3", "3", "2", "н/а", "зач"]
             for (year, part) in [(2025, "1"), (2025, "4"), (2025, "year"), (2026, "1"), (2026, "2")] {
-                for subject in ["Алгебра", "Биология", "Поведение"] where random.chance(80) {
-                    let value = values[random.below(values.count)]
+                for subject in ["Алгебра", "Биология", "Поведение"] {
+                    // Biology is in the timetable, and who lacks it has no category: he is released from it instead.
+                    let drawn: String? = random.chance(80) ? values[random.below(values.count)] : nil
+                    guard let value = drawn ?? (subject == "Биология" ? "осв" : nil) else { continue }
                     results.append(
                         Result(pupil: pupil.id, grade: grade + year - 2026, year: year, part: part, subject: subject, value: value))
                 }

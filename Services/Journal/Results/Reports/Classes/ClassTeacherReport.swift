@@ -72,6 +72,11 @@ package enum ClassTeacherReport: SchoolReport {
             let isFolded = standing == .allFives || standing == .fours || pupils.count { $0.standing == standing } > 6
             return ClassLists.standings(standing.title(visit), pupils.filter { $0.standing == standing }, list, isFolded: isFolded, visit)
         }
+        let incomplete: ReportTable = list.table(
+            visit.tr("Marks are lacking"), columns: [TableColumn(visit.tr("Subjects"))],
+            rows: pupils.filter { !$0.lacking.isEmpty }.map {
+                (pupil: $0.id, schoolClass: one.id, cells: [ReportCell.text($0.lacking.joined(separator: ", "))])
+            }, isFolded: true, visit)
         let shown = one.markedPart == nil ? ClassFigure.ofMovement + ClassFigure.ofMissed : ClassFigure.all
         let moves = read.movement.moves(of: [one.id]).sorted { $0.day < $1.day }
         let moved = [true, false].map { isArrival in
@@ -84,7 +89,7 @@ package enum ClassTeacherReport: SchoolReport {
                 isFolded: true, visit)
         }
         return ReportPart(
-            figures: figures(shown, of: [one], read, visit), tables: named + [bySubject(of: [one], read, visit)] + moved,
+            figures: figures(shown, of: [one], read, visit), tables: named + [incomplete, bySubject(of: [one], read, visit)] + moved,
             notes: notes(visit))
     }
 

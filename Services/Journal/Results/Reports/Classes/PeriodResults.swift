@@ -11,6 +11,9 @@ struct PeriodResults: Sendable {
         /// The pupil's results, by subject.
         let values: [String: String]
         let behaviour: String?
+        /// The subjects in which he has no result although classmates have, or in which he had no subgroup.
+        let lacking: [String]
+        /// Nil without marks, and while a lacking subject may still change his category.
         let standing: PupilStanding?
         /// The pupil's lowest result, by which he counts in the figures of his class.
         let lowest: String?
@@ -26,19 +29,24 @@ struct PeriodResults: Sendable {
         }
         let set = questions.isEmpty ? [:] : try MissingResults.results(questions, in: tx)
         // A period that has not begun lacks nothing.
-        missing = try MissingResults.of(questions.filter { $0.days.firstDay <= today }, today: today, in: tx)
+        let missing = try MissingResults.of(questions.filter { $0.days.firstDay <= today }, today: today, in: tx)
+        self.missing = missing
         var byClass: [UUID: [Pupil]] = [:]
         for one in classes {
             var values: [UUID: [String: String]] = [:]
             for (subject, results) in set[one.id] ?? [:] {
                 for (pupil, value) in zip(results.pupils, results.values) { values[pupil, default: [:]][subject] = value }
             }
+            let begun: [String: Set<UUID>] = (missing[one.id]?.lacking ?? [:]).filter { set[one.id]?[$0.key] != nil }
+            let gaps: [String: Set<UUID>] = begun.merging(missing[one.id]?.groupless ?? [:]) { $0.union($1) }
             byClass[one.id] = one.pupils.map { id in
                 var own = values[id] ?? [:]
                 let behaviour = own.removeValue(forKey: Behaviour.subject)
+                let lacking: [String] = gaps.filter { $0.value.contains(id) }.keys.sorted()
+                let standing: PupilStanding? = PupilStanding(Array(own.values))
                 return Pupil(
-                    id: id, classID: one.id, values: own, behaviour: behaviour, standing: PupilStanding(Array(own.values)),
-                    lowest: Figures.lowest(of: own.values))
+                    id: id, classID: one.id, values: own, behaviour: behaviour, lacking: lacking,
+                    standing: lacking.isEmpty || standing == .failing ? standing : nil, lowest: Figures.lowest(of: own.values))
             }
         }
         self.byClass = byClass
@@ -71,8 +79,10 @@ struct PeriodResults: Sendable {
     /// Sentences that say which results the figures lack; none when the report is complete.
     func gaps(of classes: [ReportClass], _ visit: Visit) -> [String] {
         let all = classes.compactMap { missing[$0.id] }
+        let count: Int = Set(all.flatMap { $0.unplaced.values.joined() }).count
+        let unplaced: [String] = MissingResults.words(unplaced: count, visit).map { [$0 + "."] } ?? []
         guard classes.count == 1, let missing = all.first else {
-            return Self.gap(of: all.reduce(0) { $0 + $1.total }, visit)
+            return Self.gap(of: all.reduce(0) { $0 + $1.total }, visit) + unplaced
         }
         let subjects = missing.counts.sorted { $0.key < $1.key }.map { "\($0.key) — \($0.value)" }.joined(separator: ", ")
         let unset = MissingResults.words(missing.total, visit).map {
@@ -81,7 +91,7 @@ struct PeriodResults: Sendable {
         let unmarked =
             missing.unmarked.isEmpty
             ? nil : visit.tr("Not counted, because they have no marks in this period: %@.", missing.unmarked.joined(separator: ", "))
-        return [unset, unmarked].compactMap(\.self)
+        return [unset, unmarked].compactMap(\.self) + unplaced
     }
 
     /// Sentences about the classes that have no marks for the scope's period, or have them for a longer one.

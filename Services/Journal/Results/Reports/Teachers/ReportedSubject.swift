@@ -76,9 +76,9 @@ final class ReportedSubject: Sendable {
                 let parts = lessons.keys.filter { $0.subject == subject }.compactMap { $0.group.flatMap(scope.timetable.part) }
                     .sorted { ($0.title, $0.id) < ($1.title, $1.id) }
                 let members = Dictionary(grouping: pupils) { pupil in Self.part(of: pupil.id, among: parts, on: one.countingDay, groups) }
-                // Results of pupils who are in no group stand in a row of the whole class.
+                // Results of pupils who are in no group, set or lacking, stand in a row of the whole class.
                 let isWhole = lessons[Key(subject: subject, group: nil)] != nil
-                let others = (members[nil] ?? []).filter { $0.values[subject] != nil }
+                let others = (members[nil] ?? []).filter { $0.values[subject] != nil || results.lacks($0, subject) }
                 let rows: [(part: SchoolTimetable.Part?, pupils: [PeriodResults.Pupil])] =
                     (isWhole ? [(nil, pupils)] : others.isEmpty ? [] : [(nil, others)]) + parts.map { ($0, members[$0.id] ?? []) }
                 for (part, learners) in rows {
