@@ -11,5 +11,6 @@ enum JournalReports {
         MovementReport.self,
         AttendanceReport.self,
         KeepingReport.self,
+        ControlWorkSchedule.self,
     ]
 }

@@ -26,7 +26,7 @@ def test_a_teacher_is_ill_for_three_days(visitor, demo, size):
     page.get_by_label("По какой день").fill((today + datetime.timedelta(days=2)).isoformat())
     submit(page, "Записать отсутствие")
     expect(page.locator("main")).to_contain_text("Не будет:")
-    picks = page.locator("main select").all()
+    picks = page.locator("main select[name^='do-']").all()
     together = [pick.locator("option[value^='together-']") for pick in picks]
     assert len(picks) >= 2 and any(groups.count() for groups in together)
     # One lesson is not held: a whole class's, where there is one.

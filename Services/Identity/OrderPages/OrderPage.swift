@@ -109,6 +109,7 @@ struct OrderPage: Page {
     let kinds: [Kind]
     /// Whether the order has lines that can be cancelled only through the change of year.
     let isOfYearChange: Bool
+    let subgroups: SubgroupStep?
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
         let visit = form.visit
@@ -135,6 +136,7 @@ struct OrderPage: Page {
             let count = order.lines.count { $0.line.isLive && $0.line.kind == kind }
             return count == 0 ? nil : Kind(value: kind.rawValue, title: "\(visit.tr(kind.title)): \(count)")
         }
+        subgroups = SubgroupStep(order.lines.map(\.line))
         isOfYearChange = order.lines.contains { $0.line.isLive && $0.line.changeID != nil }
     }
 }
@@ -159,6 +161,7 @@ struct OrderLinePage: Page {
     let cancellation: String
     let cancelling: Cancelling?
     let isOfYearChange: Bool
+    let subgroups: SubgroupStep?
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
         let visit = form.visit
@@ -204,6 +207,7 @@ struct OrderLinePage: Page {
         action = Routes.address("/identity/schools/{school}/order-lines/{line}", school.id, id)
         cancellation = Routes.address("/identity/schools/{school}/order-lines/{line}/cancellation", school.id, id)
         cancelling = try Cancelling([listed], button: visit.tr("Cancel the line"), visit, in: tx)
+        subgroups = SubgroupStep([stored])
         isOfYearChange = stored.isLive && stored.changeID != nil
     }
 }

@@ -36,6 +36,11 @@ extension PlanLine {
             minutes: sum > 0 ? min(sum, HomeworkMinutes.range.upperBound) : nil)
     }
 
+    /// Returns the usual weight of a line's work in tenths, also for «Итоговая контрольная работа»; nil if unknown.
+    static func tenths(ofWork work: String) -> Int? {
+        (WorkKind(of: work) ?? PlanWords.work(inTopic: work).flatMap { WorkKind(of: $0) })?.tenths
+    }
+
     /// The lines of a plan in their order.
     static func of(_ plan: UUID, _ numbers: ClosedRange<Int> = 1...LessonPlan.longest, in tx: borrowing Transaction) throws -> [PlanLine] {
         try tx.records(

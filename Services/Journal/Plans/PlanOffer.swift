@@ -91,7 +91,7 @@ struct TakenOffer {
         else { return works }
         var works = works
         let typed = works[place].flatMap { $0.tenths == LessonWork().tenths ? nil : $0.tenths }
-        works[place] = LessonWork(title: work, tenths: typed ?? WorkKind(of: work)?.tenths ?? LessonWork().tenths)
+        works[place] = LessonWork(title: work, tenths: typed ?? PlanLine.tenths(ofWork: work) ?? LessonWork().tenths)
         return works
     }
 }

@@ -121,6 +121,9 @@ struct PlanYear: Sendable {
     /// Returns a gradebook's lessons in order; for a group of a class divided mid-year, the class's come first.
     func lessons(of book: Book) -> [PlanLesson] { (continuesClass(book) ? own[book.whole] ?? [] : []) + (own[book] ?? []) }
 
+    /// Whether a lesson is the gradebook's own, and not one of its class before that was divided.
+    func isOwn(_ lesson: PlanLesson, of book: Book) -> Bool { own[book]?.contains(lesson) == true }
+
     /// Returns a gradebook's recorded lessons up to today, including the class's before it was divided.
     func held(by book: Book) -> Set<PlanLesson> { (written[book] ?? []).union(continuesClass(book) ? written[book.whole] ?? [] : []) }
 

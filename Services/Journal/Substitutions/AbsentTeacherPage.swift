@@ -53,6 +53,7 @@ struct AbsentTeacherPage: Page {
     let address: String
     /// The field for the day on which the teacher returns.
     let returning: Field
+    let reason: Field
     let back: String
     let saved: String?
 }
@@ -68,6 +69,7 @@ extension AbsentTeacherPage {
         title = planner.name(absence.person)
         address = Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id)
         returning = form.field(SubstitutionForms.firstDayBack, absence.until + 1)
+        reason = SubstitutionForms.absence.reasonField(absence.reason, form.ifSent(visit.path.hasSuffix("/reason")))
         back = Routes.address(
             "/journal/schools/{school}/substitutions", school, query: ["day": max(absence.from, min(visit.today, absence.until))])
         self.days = absence.from == absence.until ? visit.format.longDate(absence.from) : visit.format.days(absence.from, absence.until)

@@ -32,12 +32,24 @@ struct SubstitutionForms {
         let staff = try await database.read { try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: $0) }
         let chosen = reader[inputs.teacher]
         let errors = staff.contains { $0.id == chosen } ? FieldErrors() : FieldErrors(inputs.teacher, visit.tr("Choose the teacher."))
-        let (teacher, days) = try reader.read(inputs.teacher, inputs.days, besides: errors)
+        let (teacher, days, reason) = try reader.read(inputs.teacher, inputs.days, inputs.reason, besides: errors)
         let id = try await database.transaction { tx in
-            try AbsentTeacher.note(
+            let id = try AbsentTeacher.note(
                 teacher, from: days.lowerBound, until: days.upperBound, school: school, by: visit.viewer.personID, at: visit.now, in: tx)
+            if let reason { _ = try AbsentTeacher.explain(id, school: school, by: reason, in: tx) }
+            return id
         }
         return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id))
+    }
+
+    /// Saves why the teacher does not come, which is often learned later.
+    func explain(_ visit: Visit) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try visit.uuid("absence")
+        let reason: AbsentTeacher.Reason? = try await visit.formReader().read(Self.absence.reason)
+        let isFound: Bool = try await database.transaction { try AbsentTeacher.explain(id, school: school, by: reason, in: $0) }
+        guard isFound else { throw Problem.notFound }
+        return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
     }
 
     /// Saves the decision about each lesson of an absent teacher.

@@ -8,7 +8,10 @@ struct SubstitutionHours: Sendable, Equatable {
         var substituted = 0
         /// The number of lessons in which the teacher took a second group along with his own.
         var together = 0
+        /// The lessons that are given to him and have not been held: still to come, or not recorded.
+        var assigned = 0
 
+        /// The hours that he has held.
         var all: Int { substituted + together }
     }
 
@@ -19,18 +22,36 @@ struct SubstitutionHours: Sendable, Equatable {
         var cancelled = 0
         /// The number of lessons replaced by another subject.
         var otherSubject = 0
+        /// The lessons about which something is decided that has not happened: still to come, or not recorded.
+        var awaited = 0
 
-        var all: Int { substituted + together + cancelled + otherSubject }
+        var all: Int { substituted + together + cancelled + otherSubject + awaited }
         /// The number of lessons of the teacher's subject that were not held, by which its plan is behind.
         var short: Int { cancelled + otherSubject }
     }
 
+    /// One lesson that is given to substitutes.
+    struct Lesson: Sendable, Equatable {
+        let change: LessonChange
+        /// The classes or groups that have it together.
+        let groups: [UUID]
+        let absent: [UUID]
+        let substitutes: [UUID]
+        let isHeld: Bool
+    }
+
+    /// The substituted lessons, in the order of the changes.
+    private(set) var lessons: [Lesson] = []
     private(set) var given: [UUID: Given] = [:]
     private(set) var missed: [UUID: Missed] = [:]
 
     /// What all teachers did for others.
     var allGiven: Given {
-        given.values.reduce(Given()) { Given(substituted: $0.substituted + $1.substituted, together: $0.together + $1.together) }
+        given.values.reduce(Given()) { sum, one in
+            Given(
+                substituted: sum.substituted + one.substituted, together: sum.together + one.together,
+                assigned: sum.assigned + one.assigned)
+        }
     }
 
     /// What became of all lessons whose teachers did not come.
@@ -38,12 +59,15 @@ struct SubstitutionHours: Sendable, Equatable {
         missed.values.reduce(Missed()) { sum, one in
             Missed(
                 substituted: sum.substituted + one.substituted, together: sum.together + one.together,
-                cancelled: sum.cancelled + one.cancelled, otherSubject: sum.otherSubject + one.otherSubject)
+                cancelled: sum.cancelled + one.cancelled, otherSubject: sum.otherSubject + one.otherSubject,
+                awaited: sum.awaited + one.awaited)
         }
     }
 
-    /// - Parameter changes: the changes to count. A lesson that classes share has one per class and counts once.
-    init(_ changes: [LessonChange]) {
+    /// - Parameters:
+    ///   - changes: the changes to count. A lesson that classes share has one per class and counts once.
+    ///   - hasHappened: whether a change is a fact, and no longer a plan.
+    init(_ changes: [LessonChange], hasHappened: (LessonChange) -> Bool) {
         struct Hour: Hashable {
             let place: LessonChange.Place
             let teachers: [UUID]
@@ -51,32 +75,39 @@ struct SubstitutionHours: Sendable, Equatable {
             let was: [UUID]
             let group: UUID?
         }
-        var known: Set<Hour> = []
+        var places: [Hour: Int] = [:]
+        var shared: [[LessonChange]] = []
         for change in changes {
-            guard let was = change.was, let home = change.home else {
-                for teacher in change.now.teachers where !change.isCancelled { given[teacher, default: Given()].substituted += 1 }
-                continue
-            }
             // One teacher had both classes: that is one lesson.
-            let group = was.teachers.isEmpty ? change.group : nil
-            let hour = Hour(place: home, teachers: change.now.teachers, rooms: was.rooms, was: was.teachers, group: group)
-            guard known.insert(hour).inserted else { continue }
-            let others = change.isCancelled ? [] : change.now.teachers.filter { !was.teachers.contains($0) }
-            for teacher in others {
-                if change.joined == nil {
-                    given[teacher, default: Given()].substituted += 1
-                } else {
-                    given[teacher, default: Given()].together += 1
-                }
-            }
-            for teacher in was.teachers where change.isCancelled || !change.now.teachers.contains(teacher) {
-                switch change.kind {
-                case .cancelled: missed[teacher, default: Missed()].cancelled += 1
-                case .joined: missed[teacher, default: Missed()].together += 1
-                case .otherSubject: missed[teacher, default: Missed()].otherSubject += 1
-                case .replaced, .moved, .added, .otherRoom: missed[teacher, default: Missed()].substituted += 1
-                }
+            let hour = Hour(
+                place: change.home ?? change.held, teachers: change.now.teachers, rooms: change.was?.rooms ?? [],
+                was: change.was?.teachers ?? [], group: change.was?.teachers.isEmpty == false ? nil : change.group)
+            if let place = places[hour] {
+                shared[place].append(change)
+            } else {
+                places[hour] = shared.count
+                shared.append([change])
             }
         }
+        for same in shared { count(same[0], of: same.map(\.group), isFact: same.contains(where: hasHappened)) }
+    }
+
+    private mutating func count(_ change: LessonChange, of groups: [UUID], isFact: Bool) {
+        let usual: [UUID] = change.was?.teachers ?? []
+        let others: [UUID] = change.isCancelled ? [] : change.now.teachers.filter { !usual.contains($0) }
+        let absent: [UUID] = usual.filter { change.isCancelled || !change.now.teachers.contains($0) }
+        if !others.isEmpty {
+            lessons.append(Lesson(change: change, groups: groups, absent: absent, substitutes: others, isHeld: isFact))
+        }
+        let hours: WritableKeyPath<Given, Int> = !isFact ? \.assigned : change.joined == nil ? \.substituted : \.together
+        for teacher in others { given[teacher, default: Given()][keyPath: hours] += 1 }
+        let outcome: WritableKeyPath<Missed, Int> =
+            switch change.kind {
+            case .cancelled: \.cancelled
+            case .joined: \.together
+            case .otherSubject: \.otherSubject
+            case .replaced, .moved, .added, .otherRoom: \.substituted
+            }
+        for teacher in absent { missed[teacher, default: Missed()][keyPath: isFact ? outcome : \.awaited] += 1 }
     }
 }

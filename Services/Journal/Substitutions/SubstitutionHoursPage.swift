@@ -10,10 +10,14 @@ struct SubstitutionHoursPage: Page {
         let name: String
         let substituted: Int
         let together: Int
+        /// The hours that were held.
         let all: Int
+        /// The lessons that are assigned and not held; they are in no other figure.
+        let assigned: Int
 
         init(_ name: String, _ hours: SubstitutionHours.Given) {
             (self.name, substituted, together, all) = (name, hours.substituted, hours.together, hours.all)
+            assigned = hours.assigned
         }
     }
 
@@ -24,10 +28,13 @@ struct SubstitutionHoursPage: Page {
         let together: Int
         let cancelled: Int
         let short: Int
+        /// The lessons whose substitution or cancellation has not happened yet; nil for none.
+        let awaited: Int?
 
         init(_ name: String, _ hours: SubstitutionHours.Missed) {
             (self.name, all, short) = (name, hours.all, hours.short)
             (substituted, together, cancelled) = (hours.substituted + hours.otherSubject, hours.together, hours.cancelled)
+            awaited = hours.awaited == 0 ? nil : hours.awaited
         }
     }
 
@@ -45,6 +52,10 @@ struct SubstitutionHoursPage: Page {
     let back: String
     /// The address of the same figures as an XLSX file.
     let sheet: String
+    /// The address of the register of substituted lessons as a PDF.
+    let register: String
+    /// The past substitutions that nobody has recorded, which therefore do not count.
+    let unrecorded: [String]
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
@@ -69,5 +80,13 @@ struct SubstitutionHoursPage: Page {
         back = Routes.address(
             "/journal/schools/{school}/substitutions", school, query: ["day": visit.query(SubstitutionMonth.month) ?? visit.today])
         sheet = Routes.address("/journal/schools/{school}/substitution-hours.xlsx", school, query: ["month": first])
+        register = Routes.address("/journal/schools/{school}/substitution-register.pdf", school, query: ["month": first])
+        unrecorded = month.hours.lessons.filter { !$0.isHeld && $0.change.held.day < visit.today }.map { lesson in
+            let facts: [String] = [
+                visit.format.date(lesson.change.held.day), month.names(ofGroups: lesson.groups), lesson.change.now.subject,
+                month.names(of: lesson.substitutes),
+            ]
+            return facts.joined(separator: " · ")
+        }
     }
 }

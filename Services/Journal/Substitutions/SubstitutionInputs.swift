@@ -9,6 +9,14 @@ struct AbsentTeacherInputs: Inputs {
     let days = PeriodInput(
         .nearDay("from", .tr("First day")), .nearDay("until", .tr("Last day"), hint: .tr("Nothing means one day.")),
         maximumDays: AbsentTeacherReading.longest, mayBeOneDay: true, error: .tr("Not before the first day, and within two months."))
+    let reason = Input.choice("reason", .tr("Reason"), of: AbsentTeacher.Reason.allCases) { .tr($0.english) }.optional
+
+    /// The field for the reason, which may stay unknown for now.
+    func reasonField(_ stored: AbsentTeacher.Reason?, _ form: FormRenderer) -> Field {
+        form.field(
+            reason, stored, among: AbsentTeacher.Reason.allCases.map { ($0, form.visit.tr($0.english)) },
+            blank: form.visit.tr("not known yet"), id: "absence-reason")
+    }
 }
 
 /// What becomes of the lessons of an absent teacher, a row for each.

@@ -17,6 +17,10 @@ struct SubstitutionMonth: Sendable {
     let hours: SubstitutionHours
     let given: [(name: String, hours: SubstitutionHours.Given)]
     let missed: [(name: String, hours: SubstitutionHours.Missed)]
+    let absences: [AbsentTeacher]
+    private let planner: Planner
+    /// The school's classes by ID, also those that have ended.
+    private let classes: [UUID: ClassName]
 
     /// The month that the address names, or the present one.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
@@ -26,10 +30,20 @@ struct SubstitutionMonth: Sendable {
         let next = first + 31 - ((first + 31).day - 1)
         (self.first, self.next) = (first, next)
         let planner = try Planner(school, in: transaction)
-        let changes = try Self.withoutAbsentSubstitutes(
-            try LessonChange.of(school: school, from: first, to: next - 1, in: transaction), school, in: transaction)
         // A lesson counts in the month in which it was to be.
-        hours = SubstitutionHours(changes.filter { (first..<next).contains($0.home?.day ?? $0.held.day) })
+        let all: [LessonChange] = try LessonChange.of(school: school, from: first, to: next - 1, in: transaction)
+            .filter { (first..<next).contains($0.home?.day ?? $0.held.day) }
+        let days: [Day] = all.map(\.held.day) + [first, next - 1]
+        absences = try AbsentTeacher.of(school: school, from: days.min() ?? first, to: days.max() ?? next, in: transaction)
+        let asked: [UUID] = all.map(\.heldID) + all.compactMap(\.joined)
+        let recorded: Set<UUID> = Set(try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
+        hours = SubstitutionHours(Self.withoutAbsentSubstitutes(all, absences, recorded: recorded)) { change in
+            let isRecorded: Bool = recorded.contains(change.heldID) || change.joined.map(recorded.contains) == true
+            return Self.hasBegun(change, planner.timetable, visit) && (change.isCancelled || isRecorded)
+        }
+        let homes: Set<UUID> = Set(all.flatMap { planner.timetable.classes(of: $0.group) })
+        classes = Dictionary(try Directory.classes(homes.sorted(), in: transaction).map { ($0.id, $0.name) }) { $1 }
+        self.planner = planner
         let order = Dictionary(planner.staff.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { $1 })
         func sorted<Value>(_ all: [UUID: Value]) -> [(name: String, hours: Value)] {
             all.sorted { (order[$0.key] ?? .max, $0.key) < (order[$1.key] ?? .max, $1.key) }.map { (planner.name($0.key), $0.value) }
@@ -38,16 +52,29 @@ struct SubstitutionMonth: Sendable {
         missed = sorted(hours.missed)
     }
 
+    /// Whether a lesson's hour has come. A topic that is written down in advance does not make it held.
+    private static func hasBegun(_ change: LessonChange, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
+        let place: LessonChange.Place = change.held
+        guard place.day == visit.today else { return place.day < visit.today }
+        let bell = timetable.classes(of: change.group).first.flatMap { timetable.bell(place.number, of: $0, on: place.day) }
+        return visit.zone.date(place.day, bell?.starts ?? .midnight) <= visit.now
+    }
+
+    func names(of teachers: [UUID]) -> String { teachers.map(planner.name).joined(separator: ", ") }
+
+    /// Returns classes and subgroups as text: `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
+    func names(ofGroups groups: [UUID]) -> String {
+        let homes: [ClassName] = Set(groups.flatMap(planner.timetable.classes).compactMap { classes[$0] }).sorted()
+        let parts: Set<String> = Set(groups.compactMap(planner.timetable.part).filter { !$0.isWhole }.map(\.title))
+        return (homes.map(\.text) + parts.sorted()).joined(separator: ", ")
+    }
+
     /// Takes substitutes out of the lessons of days on which they were absent themselves, unless the lesson is
     /// recorded. A lesson that is left without a substitute is undecided, and counts for nobody.
     private static func withoutAbsentSubstitutes(
-        _ changes: [LessonChange], _ school: UUID, in transaction: borrowing Transaction
-    ) throws -> [LessonChange] {
-        let days = changes.map(\.held.day)
-        guard let first = days.min(), let last = days.max() else { return [] }
-        let absences = try AbsentTeacher.of(school: school, from: first, to: last, in: transaction)
-        let recorded = try transaction.rows("select id from lesson where id = any(\(changes.map(\.heldID)))", as: UUID.self)
-        return changes.compactMap { change in
+        _ changes: [LessonChange], _ absences: [AbsentTeacher], recorded: Set<UUID>
+    ) -> [LessonChange] {
+        changes.compactMap { change in
             let substitutes = change.now.teachers.filter { change.was?.teachers.contains($0) != true }
             let absent = substitutes.filter { teacher in
                 absences.contains { $0.person == teacher && ($0.from...$0.until).contains(change.held.day) }
@@ -67,26 +94,28 @@ struct SubstitutionMonth: Sendable {
         ]
         func column(_ title: String) -> TableColumn { .init(visit.tr(title), .figure, width: 14) }
         let teacher = TableColumn(visit.tr("Teacher"), width: 30)
-        let given = DataTable(
-            columns: [teacher, column("Substitutions"), column("Groups together"), column("Hours")],
-            rows: month.given.map { name, hours in
-                TableRow([.text(name), .number(hours.substituted), .number(hours.together), .number(hours.all)])
-            })
+        let register: SubstitutionRegister = SubstitutionRegister(month: month, visit: visit)
         let missed = DataTable(
             columns: [
                 teacher, column("Lessons"), column("Substitutions"), column("Groups together"), column("cancelled"),
-                column("Plan behind by"),
+                column("Plan behind by"), column("Ahead or not recorded"),
             ],
             rows: month.missed.map { name, hours in
                 TableRow([
                     .text(name), .number(hours.all), .number(hours.substituted + hours.otherSubject),
-                    .number(hours.together), .number(hours.cancelled), .number(hours.short),
+                    .number(hours.together), .number(hours.cancelled), .number(hours.short), .number(hours.awaited),
                 ])
             })
         let heading = visit.tr("Hours of substitution")
         let sheets = [
-            Spreadsheet(name: visit.tr("Taught for others"), heading: heading, facts: facts, table: given),
+            Spreadsheet(name: visit.tr("Taught for others"), heading: heading, facts: facts, table: register.hours),
             Spreadsheet(name: visit.tr("Did not come"), heading: heading, facts: facts, table: missed),
+            Spreadsheet(
+                name: visit.tr("Lessons substituted"), heading: visit.tr("Register of substituted lessons"), facts: facts,
+                table: register.lessons(areHeld: true)),
+            Spreadsheet(
+                name: visit.tr("Assigned, not held"), heading: visit.tr("Assigned, not held"), facts: facts,
+                table: register.lessons(areHeld: false)),
         ]
         return .bytes(try Spreadsheet.xlsx(sheets), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"substitutions-\(month.first.iso.prefix(7)).xlsx\"")

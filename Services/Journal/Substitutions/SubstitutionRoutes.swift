@@ -39,6 +39,13 @@ package enum SubstitutionRoutes {
         book.form(absence + "/return", .manageTimetable, about: school, inputs: SubstitutionForms.firstDayBack, again: absenceAgain) {
             try await forms.comeBack($0)
         }
+        book.form(absence + "/reason", .manageTimetable, about: school, inputs: SubstitutionForms.absence.reason, again: absenceAgain) {
+            try await forms.explain($0)
+        }
+        book.file(
+            "/journal/schools/{school}/substitution-register.pdf", .manageTimetable, about: school,
+            holding: .names(.substitutions), inputs: SubstitutionMonth.month
+        ) { try await SubstitutionRegister.file($0, database) }
         book.page("/journal/schools/{school}/substitution-hours", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
             try await SubstitutionHoursPage(for: $0, database)
         }

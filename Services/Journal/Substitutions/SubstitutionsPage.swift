@@ -124,7 +124,7 @@ extension SubstitutionsPage {
         let absent = form.ifSent(!isAdding)
         absence = [
             absent.field(inputs.teacher, among: planner.staff.map { ($0.id, $0.name.full) }, blank: visit.tr("choose"), id: "absent"),
-            absent.field(inputs.days.first, day), absent.field(inputs.days.last),
+            absent.field(inputs.days.first, day), absent.field(inputs.days.last), inputs.reasonField(nil, absent),
         ]
         absenceAddress = Routes.address("/journal/schools/{school}/absent-teachers", school)
         hours = Routes.address("/journal/schools/{school}/substitution-hours", school, query: ["month": day])

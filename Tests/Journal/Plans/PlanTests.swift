@@ -65,6 +65,32 @@ import Web
         Desk(browser: try await school.reader(person ?? school.biologist, client), group: school.schoolClass, subject: "Биология")
     }
 
+    @Test("JR-12: a plan's control work is listed and printed without being typed; a typed one nearby replaces it")
+    func controlWork() async throws {
+        let school = School()
+        try await school.open()
+        let root: String = "/journal/classes/\(school.schoolClass.text)"
+        try await school.serve { [self] client in
+            let desk: Desk = try await history(school, client)
+            let (plan, _) = try await desk.bring(8)
+            // History is on Fridays: today has the third line, and 27 November the fourth, which is the control work.
+            #expect(try await desk.send("/preview", ["plan": plan, "line": "3"]) == .seeOther)
+            let title: String = "Контрольная работа: Тема 4"
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            #expect(try await mother.get("/journal/children/\(school.masha.text)/results/control-works").body.contains(title))
+            #expect(try await desk.browser.get(root + "/control-works").body.contains(title))
+            let head = try await school.reader(school.director, client)
+            let file = try await head.bytes("/journal/schools/\(school.school.text)/reports/view.pdf?kind=control-works")
+            let printed: String = try await PrintedText.pages(of: file).joined()
+            for words in ["График оценочных процедур", "27.11", "запланирована"] { #expect(printed.contains(words), "\(words)") }
+
+            let typed = ["subject": "История", "lesson": "2026-12-04/4", "title": "Смута"]
+            #expect(try await desk.browser.post(root + "/control-works", typed).status == .seeOther)
+            let page: String = try await desk.browser.get(root + "/control-works").body
+            #expect(page.contains("Смута") && !page.contains(title))
+        }
+    }
+
     @Test("KT-2: 34 lines and a holiday: «не хватает 1», lines 33 and 34 are joined; plan 34, held 33, topics 34") func example()
         async throws
     {

@@ -57,6 +57,42 @@ import Web
         }
     }
 
+    @Test("LS-13: an assigned lesson is paid only once it has begun and is recorded; the register names its reason")
+    func held() async throws {
+        struct Hours: Decodable {
+            struct Given: Decodable, Equatable {
+                let all: Int
+                let assigned: Int
+            }
+            let given: [Given]
+        }
+        try await divided.open()
+        let hours: String = "\(root)/substitution-hours.json?month=2026-11-01"
+        let lesson: UUID = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
+        try await school.serve { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            for day in ["2026-11-25", "2026-11-27"] {
+                let away = try await absent(divided.ivanova, on: day, deputy)
+                _ = try await deputy.post(away.page, [try #require(away.fields.first): "teacher-\(school.stranger.text)"])
+                #expect(try await deputy.post(away.page + "/reason", ["reason": "sickLeave"]).status == .seeOther)
+            }
+            let substitute = try await school.reader(school.stranger, client)
+            #expect(try await substitute.post("/journal/lessons/\(lesson.text)", ["topic": "Корень"]).status == .seeOther)
+            let before = try JSONDecoder().decode(Hours.self, from: try await deputy.bytes(hours))
+            #expect(before.given == [.init(all: 0, assigned: 2)])
+        }
+        try await school.serve(at: School.noon + 8 * 86_400) { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let after = try JSONDecoder().decode(Hours.self, from: try await deputy.bytes(hours))
+            #expect(after.given == [.init(all: 1, assigned: 1)])
+            let file = try await deputy.bytes("\(root)/substitution-register.pdf?month=2026-11-01")
+            let printed: String = try await PrintedText.pages(of: file).joined()
+            for words in ["Журнал замещённых уроков", "25.11.2026", "«Б»", "больничный", "Чужих", "записан"] {
+                #expect(printed.contains(words), "\(words)")
+            }
+        }
+    }
+
     @Test("LS-13: a group that had joined hers follows her substitute, and is undecided again when her lesson is cancelled")
     func joined() async throws {
         try await divided.open()

@@ -30,7 +30,7 @@ import Web
             }
             return change
         }
-        let hours = SubstitutionHours(changes)
+        let hours = SubstitutionHours(changes) { _ in true }
         #expect(hours.given == [petrova: .init(substituted: 9), sidorova: .init(together: 3)])
         #expect(hours.given.values.map(\.all).reduce(0, +) == 12)
         #expect(hours.missed == [ivanova: .init(substituted: 9, together: 3, cancelled: 2)] && hours.missed[ivanova]?.short == 2)
@@ -46,7 +46,7 @@ import Web
         var change = LessonChange(lesson: .v7(), group: .v7(), home: place, held: place, was: was, now: was)
         change.replace(ill, by: other)
         #expect(change.now.teachers == [other, colleague] && change.substitute(of: ill) == other)
-        let hours = SubstitutionHours([change])
+        let hours = SubstitutionHours([change]) { _ in true }
         #expect(hours.given == [other: .init(substituted: 1)] && hours.missed == [ill: .init(substituted: 1)])
         change.replace(colleague, by: nil)
         #expect(change.now.teachers == [other])
@@ -71,7 +71,7 @@ import Web
                 change.now.teachers = [substitute]
                 return change
             }
-            let hours = SubstitutionHours(changes)
+            let hours = SubstitutionHours(changes) { _ in true }
             #expect(hours.given == [substitute: .init(substituted: 1)] && hours.missed == [absent: .init(substituted: 1)])
         }
     }
@@ -151,7 +151,7 @@ import Web
             let hall = try await deputy.get("\(root)/substitutions?day=2026-11-27").body
             #expect(hall.contains("отменён") && hall.contains("data-print") && !hall.contains("[["))
             let hours = try await deputy.get("\(root)/substitution-hours?month=2026-11-01").body
-            #expect(hours.contains("заменено 1, группы вместе 1, отменён 1") && !hours.contains("[["))
+            #expect(hours.contains("заменено 0, группы вместе 0, отменён 0, впереди или не записано 3") && !hours.contains("[["))
             let sheet = try await deputy.bytes("\(root)/substitution-hours.xlsx?month=2026-11-01")
             #expect(sheet.starts(with: Data("PK".utf8)))
             for stranger in [school.mother, school.stranger, school.classTeacher] {

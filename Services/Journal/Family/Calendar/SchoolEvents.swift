@@ -26,7 +26,8 @@ enum SchoolEvents {
         let written = try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction)
         let groups = try OwnGroups.of([child.id], in: transaction)
         let due = try DueHomework.of(child.id, in: schoolClass, from: from, to: to, timetable, groups, in: transaction)
-        let planned = try ControlWork.of(schoolClass, from: from, to: to, in: transaction)
+        let planned = try ControlWork.of(schoolClass, timetable, from: from, to: to, today: today, in: transaction)
+            .filter { !$0.isOfLessonPlan || $0.day >= today }
         let lessons = (from...to).flatMap { day -> [ICalendar.Event] in
             let own = groups.own(timetable.plan(of: schoolClass, on: day), of: child.id, in: schoolClass, on: day, by: timetable)
             return own.compactMap { slot -> ICalendar.Event? in

@@ -30,7 +30,7 @@ struct ControlWorkNorms {
 
     /// The norms that one more control work in this lesson would break.
     func objections(to subject: String, _ key: LessonKey) -> [Objection] {
-        let others = works.filter { $0.concerns(key, subject) }
+        let others = works.filter { $0.concerns(key, subject) && !$0.isReplaced(by: key, subject) }
         let own = others.filter { $0.subject == subject }
         var found = others.filter { $0.day == key.day }.map { Objection.sameDay(subject: $0.subject) }
         if let near = own.first(where: { $0.day != key.day && abs($0.day.days(until: key.day)) < Self.fewestDays }) {

@@ -54,7 +54,10 @@ extension ControlWorksPage {
                 let groups = try OwnGroups.of([child], in: tx)
                 for place in places.places(from: period.starts, to: period.ends) {
                     let timetable = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
-                    works += try ControlWork.of(place.classID, from: period.starts, to: period.ends, in: tx).filter { work in
+                    let all: [ControlWork] = try ControlWork.of(
+                        place.classID, timetable, from: period.starts, to: period.ends, today: today, in: tx)
+                    // A line of a lesson plan whose day has passed was not written, or it would be in the gradebook.
+                    works += all.filter { !$0.isOfLessonPlan || $0.day >= today }.filter { work in
                         let part = work.key.groupID.flatMap(timetable.part)
                         return places.place(on: work.day) == place && (part != nil || work.key.groupID == nil)
                             && groups.learns(child, in: part, work.subject, of: place.classID, on: work.day, by: timetable)

@@ -25,6 +25,7 @@ struct ControlWorkPlan: Sendable {
     /// The open requests that the user sees: all of the class for the deputy head, or else his own.
     let requests: [ControlWorkRequest]
     private let plan: ClassPlan
+    private let today: Day
 
     /// Reads the control works and open lessons of the request's class or group.
     ///
@@ -50,8 +51,9 @@ struct ControlWorkPlan: Sendable {
         guard let first = own.first else { throw Problem.notFound }
         let chosen = subject.flatMap { own.contains($0) ? $0 : nil } ?? first
         self.subject = chosen
+        today = visit.today
         let year = periods.year(of: period)
-        works = try ControlWork.of(schoolClass, from: year.starts, to: year.ends, in: tx)
+        works = try ControlWork.of(schoolClass, plan.timetable, from: year.starts, to: year.ends, today: visit.today, in: tx)
             // What other groups of his subject write is not his.
             .filter { work in part == nil || work.key.groupID == nil || work.key.groupID == part || !own.contains(work.subject) }
         let days = max(visit.today, period.starts)
@@ -73,7 +75,10 @@ struct ControlWorkPlan: Sendable {
     var norms: ControlWorkNorms { norms(of: subject, to: learners.part) }
 
     func norms(of subject: String, to group: UUID?) -> ControlWorkNorms {
-        ControlWorkNorms(works: works, lessons: { plan.numbers(on: $0) }, weekly: plan.lessonsAWeek(of: subject, to: group))
+        // What a lesson plan foresaw and nobody wrote has burdened no pupil.
+        ControlWorkNorms(
+            works: works.filter { !($0.isOfLessonPlan && $0.day < today) }, lessons: { plan.numbers(on: $0) },
+            weekly: plan.lessonsAWeek(of: subject, to: group))
     }
 }
 

@@ -4,15 +4,37 @@ import Postgres
 
 /// Days on which a teacher does not come.
 struct AbsentTeacher: Sendable, Equatable {
+    /// Why he does not come, as the register of substituted lessons says it.
+    enum Reason: String, Sendable, CaseIterable {
+        case sickLeave, leave, unpaidLeave, trip, training, other
+
+        /// The reason in English, which pages translate.
+        var english: String {
+            switch self {
+            case .sickLeave: "sick leave"
+            case .leave: "paid leave"
+            case .unpaidLeave: "unpaid leave"
+            case .trip: "business trip"
+            case .training: "training course"
+            case .other: "some other reason"
+            }
+        }
+    }
+
     let id: UUID
     let person: UUID
     let from: Day
     let until: Day
+    var reason: Reason?
 
     private static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
         try transaction.records(
-            "select id, person_id, from_on, until_on from absent_teacher where \(condition) order by from_on, id"
-        ) { try AbsentTeacher(id: $0["id"], person: $0["person_id"], from: $0["from_on"], until: $0["until_on"]) }
+            "select id, person_id, from_on, until_on, reason from absent_teacher where \(condition) order by from_on, id"
+        ) { row in
+            try AbsentTeacher(
+                id: row["id"], person: row["person_id"], from: row["from_on"], until: row["until_on"],
+                reason: row["reason", as: String?.self].flatMap { Reason(rawValue: $0) })
+        }
     }
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> AbsentTeacher? {
@@ -21,6 +43,12 @@ struct AbsentTeacher: Sendable, Equatable {
 
     static func of(school: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
         try rows("school_id = \(school) and from_on <= \(to) and until_on >= \(from)", in: transaction)
+    }
+
+    /// Stores an absence's reason; returns false if the school has no such absence.
+    static func explain(_ id: UUID, school: UUID, by reason: Reason?, in transaction: borrowing Transaction) throws -> Bool {
+        try transaction.execute(
+            "update absent_teacher set reason = \(reason?.rawValue) where id = \(id) and school_id = \(school)") > 0
     }
 
     /// Records an absence. A second one of the same teacher and first day only changes the last day.
