@@ -2,9 +2,11 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -85,9 +87,25 @@ import Web
             for _ in 1...2 { #expect(try await head.post(root + "/placement/even").status == .seeOther) }
             #expect(try await members() == ["Английский язык, 2 группа", "Информатика, 1 группа"])
             #expect(try await !head.get("/journal/groups").body.contains("поровну, по алфавиту"))
-            for page in [root + "/today", "/journal/periods?part=1"] {
+            for page in [root + "/today", "/journal/periods"] {
                 #expect(try await !head.get(page).body.contains("без подгруппы"), "\(page)")
             }
+        }
+    }
+
+    @Test("MV-5: a leaver's papers have the subject of his subgroup without a mark in it, and no elective of others")
+    func leaver() async throws {
+        try await bring("7Б,mon,1,Химия,S1,1,1 группа\n7Б,mon,1,Химия,S2,2,2 группа\n7Б,tue,7,Латынь,S1,1,желающие")
+        let order = PupilOrderChanged(
+            lineID: .v7(), version: 1, schoolID: school.school, personID: school.masha, kind: .leaving,
+            effectiveOn: try #require(Day("2026-11-25")), order: nil, fromClassID: school.schoolClass)
+        try await school.database.transaction { try WhenOrderChanges.remember([Received(order)], in: $0) }
+        try await school.serve { [self] client in
+            let head = try await school.reader(school.director, client)
+            #expect(try await head.post(root + "/placement/even").status == .seeOther)
+            let file = try await head.bytes("\(root)/leavers/\(school.masha.text)/marks.pdf")
+            let printed: String = try await PrintedText.pages(of: file).joined()
+            #expect(printed.contains("Химия") && !printed.contains("Латынь"))
         }
     }
 
