@@ -104,7 +104,7 @@ import Web
             Happening(
                 tier: nil, topic: .money, token: "пополнения на 70", facts: .topUp(amount: sum, method: .bankCard)),
             Happening(tier: nil, topic: .money, token: "Фехтование", facts: .service(.subscribed, title: "Фехтование")),
-            Happening(tier: nil, topic: .money, token: "банковскую карту", facts: .movement(.cardReturn, amount: -sum)),
+            Happening(tier: nil, topic: .money, token: "платежа онлайн", facts: .movement(.cardReturn, amount: -sum)),
         ]
     }
 
