@@ -119,6 +119,14 @@ struct LedgerRoutes {
             "/ledger/schools/{school}/card-payments/{payment}/refunds", .topUpAtDesk, about: .school(parameter: "school"),
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await refunds.giveBack($0) }
+        let chargebacks = ChargebackForm(database: database, outbox: outbox, settle: settle)
+        book.form(
+            "/ledger/schools/{school}/card-payments/{payment}/chargebacks", .topUpAtDesk,
+            about: .school(parameter: "school"), inputs: ChargebackForm.total.and(ChargebackForm.reason),
+            again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
+        ) { try await chargebacks.enter($0) }
+        book.askAgain(before: .post, "/ledger/schools/{school}/card-payments/{payment}/chargebacks")
+        CardDifferenceRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)
         let query = ReconciliationPage.lineCount.and(PaymentForms.credited)
         book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: query) {
             try await ReconciliationPage(for: $0, database)

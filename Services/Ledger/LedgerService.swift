@@ -79,7 +79,7 @@ import Web
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
-        var work: [any ServiceLifecycle.Service] = [
+        let work: [any ServiceLifecycle.Service] = [
             RollUpOrganisations(database: parts.database, logger: parts.logger),
             AccrueSubsidies(database: parts.database, logger: parts.logger),
             ChargeSubscriptions(database: parts.database, outbox: parts.outbox, logger: parts.logger),
@@ -92,9 +92,17 @@ import Web
             VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),
             WatchStandbys(database: parts.database, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
         ]
-        if let settle = settle(parts) { work.append(AskAboutPayments(settle: settle, logger: parts.logger)) }
-        if let settle = settle(parts) { work.append(TopUpAutomatically(settle: settle, logger: parts.logger)) }
-        return work
+        return work + cardWork(parts)
+    }
+
+    private static func cardWork(_ parts: Parts) -> [any ServiceLifecycle.Service] {
+        guard let settle = settle(parts) else { return [] }
+        return [
+            AskAboutPayments(settle: settle, logger: parts.logger),
+            TopUpAutomatically(settle: settle, logger: parts.logger),
+            CompareWithAcquirer(settle: settle, zone: parts.zone, logger: parts.logger),
+            OffsetAdvances(database: parts.database, shops: settle.shops, logger: parts.logger),
+        ]
     }
 
     static let commands: [any AsyncParsableCommand.Type] = [

@@ -68,6 +68,10 @@ enum WhatIsKept {
         KeptTable(
             "auto_debit", about: [], merely: ["by_id"], isForGuardians: true, owner: "by_id", where: ofAccount,
             .kept(books)),
+        // The address in a receipt is the payer's own, and no part of the child's file.
+        KeptTable("card_advance", about: ["person_id", "payer_id"], hides: ["receipt"], .deleted),
+        KeptTable("card_offset", about: ["person_id", "payer_id"], hides: ["receipt"], .blanked("receipt = null")),
+        KeptTable("card_difference", about: [], merely: ["ended_by"], where: ofAccount, .kept(books)),
         KeptTable("certificate", about: ["person_id"], .kept(books)),
         KeptTable("chosen_programme", about: ["person_id"], .kept(books)),
         // Its number stays: the monthly registers of organisations name it.

@@ -210,3 +210,28 @@ def test_an_accountant_uploads_a_register(visitor, demo, family, tmp_path):
     page.locator("main").get_by_role("link", name="Реестры терминалов и банков").click()
     expect(page.get_by_text("реестр 20.11.csv").first).to_be_visible()
     expect(page.get_by_role("region", name="Платежи к зачислению")).to_contain_text("с верным лицевым счётом")
+
+
+def test_a_refund_in_the_shops_cabinet_leaves_the_account(visitor, family, demo):
+    """AC-02: somebody refunds at the acquirer; the money leaves the account, and the accountant takes note of it."""
+    child = family[0]["id"]
+    mother, accountant = visitor("guardian"), visitor("accountant")
+    before = paid(mother, child, "63")
+    bank = mother.page.context.new_page()
+    bank.goto(demo.facts["acquirer"])
+    bank.get_by_role("link", name="Магазин 100500").click()
+    payment = bank.get_by_role("listitem").filter(has_text="63.00 ₽").first
+    payment.get_by_label("Сумма возврата").fill("23")
+    payment.get_by_role("button", name="Вернуть").click()
+    expect(payment).to_contain_text("Возврат 23.00 ₽")
+    bank.close()
+    desk = accountant.go("/ledger/desk/cards")
+    desk.get_by_role("link", name="Сверка с ЮKassa").first.click()
+    desk.get_by_role("button", name="Сверить сейчас").click()
+    difference = desk.get_by_role("listitem").filter(has_text=re.compile("Возврат в кабинете магазина: 23\\s₽"))
+    for _ in reloaded(desk):
+        if difference.count():
+            break
+    assert balance(mother.page, child) == before - 2_300
+    difference.get_by_role("button", name="Принять к сведению").click()
+    expect(difference).to_have_count(0)

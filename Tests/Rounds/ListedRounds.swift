@@ -29,6 +29,7 @@ enum ListedRounds {
     static let unseeded: [String: [String]] = [
         "poisoned at their own servers, by OutsideRoundTests": ["BrokerUsers", "CollectReturned"],
         "goes over kinds of states, and is poisoned by UpgradingTests": ["CatchUpRound"],
+        "goes over shops, and is poisoned by CardComparisonTests": ["CompareWithAcquirer"],
         "only measure": ["BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureReadiness", "MeasureSales", "WatchStandbys"],
         "only keeps what the acquirer says of each shop, with no rule of a school": ["WatchShops"],
         "one piece of work for the whole service": [
@@ -85,6 +86,9 @@ enum ListedRounds {
                 database: parts.database, outbox: parts.outbox, acquirer: acquirer, publicAddress: site, logger: parts.logger)
             if name == "TopUpAutomatically" { return TopUpAutomatically(settle: settle, logger: parts.logger) }
             return AskAboutPayments(settle: settle, logger: parts.logger)
+        case "OffsetAdvances":
+            let acquirer = YooKassa(address: "http://\(nobody)", shop: "1", secret: "x")
+            return OffsetAdvances(database: parts.database, shops: CardShops(only: acquirer), logger: parts.logger)
         case "DigestWorker":
             let mailer = Mailer(MailRelay(url: "smtp://\(nobody)", requiresTLS: false, connections: 1), logger: parts.logger)
             let delivery = LetterDelivery(

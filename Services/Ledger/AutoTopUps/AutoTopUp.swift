@@ -141,7 +141,7 @@ extension AutoTopUp {
     func receipt(for account: Account, _ terms: CardTerms) -> CardReceipt? {
         guard terms.receipts, let taxSystem = terms.taxSystem, let receiptEmail else { return nil }
         return CardReceipt(
-            email: receiptEmail, line: "Аванс за питание, лицевой счёт \(account.number)", taxSystem: taxSystem,
+            email: receiptEmail, line: "Аванс, лицевой счёт \(account.number)", taxSystem: taxSystem,
             vat: terms.vat, mode: terms.receiptMode)
     }
 }

@@ -123,6 +123,7 @@ struct AcquirerPayment: Equatable, Sendable {
     var receipt: AcquirerReceipt.Status?
     /// How it was paid; nil until the payer has chosen.
     var method: AcquirerMethod?
+    var description: String?
     var madeAt: Date?
 }
 

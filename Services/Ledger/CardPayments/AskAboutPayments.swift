@@ -33,12 +33,17 @@ struct AskAboutPayments: RepeatedWork {
     private func ask(at now: Date, in round: Round) async throws -> Int {
         let payments = try await take("payment", from: "card_payment", at: now, in: round)
         let refunds = try await take("refund", from: "card_refund", at: now, in: round)
+        let rechecks = try await take("recheck", from: "card_recheck", at: now, in: round)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for id in payments { group.addTask { try await advance("payment", id, in: round) { try await settle.run(id, at: now) } } }
             for id in refunds { group.addTask { try await advance("refund", id, in: round) { _ = try await settle.refunds.run(id, at: now) } } }
             try await group.waitForAll()
         }
-        return payments.count + refunds.count
+        // After the refunds of ours, which they may wait for.
+        for id in rechecks {
+            try await advance("recheck", id, in: round) { try await settle.cabinetRefunds.run(id, at: now) }
+        }
+        return payments.count + refunds.count + rechecks.count
     }
 
     private func take(_ kind: String, from table: SQL, at now: Date, in round: Round) async throws -> [UUID] {

@@ -107,6 +107,8 @@ struct CardForm: Sendable {
             // Of a refund: the loop asks about it next, however often this is said.
             try await database.execute(
                 "update card_refund set ask_at = \(visit.now) where payment_id = \(payment.id) and state = 'asked' and ask_at > \(visit.now)")
+            // It may be one that was made in the shop's own cabinet.
+            try await database.transaction { try $0.recheck(payment, at: visit.now) }
         }
         if !payment.state.isEnd {
             if isAskable(payment, at: visit.now) {

@@ -55,7 +55,8 @@ struct CardPayment: Equatable, Sendable {
 
     var total: Money { amount + fee }
     /// Of the transfer that it becomes.
-    var transferID: UUID { .derived(from: id, "ledger.card") }
+    var transferID: UUID { Self.transferID(of: id) }
+    static func transferID(of id: UUID) -> UUID { .derived(from: id, "ledger.card") }
     /// Keys of idempotence of what may follow.
     var captureKey: UUID { .derived(from: id, "ledger.card.capture") }
     var cancelKey: UUID { .derived(from: id, "ledger.card.cancel") }

@@ -13,6 +13,17 @@ struct CardRefund: Equatable, Sendable {
         case refused
     }
 
+    /// Who gave the money back.
+    enum Origin: String, Encodable, Sendable {
+        case ours
+        /// Somebody in the shop's own cabinet.
+        case cabinet
+        /// The payer's bank.
+        case chargeback
+        /// Nobody: the payment had brought no money.
+        case unpaid
+    }
+
     /// Ours; the key of idempotence.
     let id: UUID
     let paymentID: UUID
@@ -29,9 +40,11 @@ struct CardRefund: Equatable, Sendable {
     let asks: Int
     let endedAt: Date?
     let answer: String?
+    let origin: Origin
 
     /// Of the transfer that it becomes: of its own, so that no form can have taken it before.
-    var transferID: UUID { .derived(from: id, "ledger.card.return") }
+    var transferID: UUID { Self.transferID(of: id) }
+    static func transferID(of id: UUID) -> UUID { .derived(from: id, "ledger.card.return") }
 }
 
 extension CardRefund: Record {
@@ -40,7 +53,8 @@ extension CardRefund: Record {
             id: row["id"], paymentID: row["payment_id"], accountID: row["account_id"], amount: row["amount"], total: row["total"],
             reason: row["reason"], receipt: row["receipt", as: JSON<CardReceipt>?.self]?.value, by: row["asked_by"],
             askedAt: row["asked_at"], state: CardRefund.State(rawValue: row["state"]) ?? .asked, acquirerID: row["acquirer_id"],
-            asks: row["asks"], endedAt: row["ended_at"], answer: row["answer"])
+            asks: row["asks"], endedAt: row["ended_at"], answer: row["answer"],
+            origin: Origin(rawValue: row["origin"]) ?? .ours)
     }
 }
 
@@ -79,7 +93,9 @@ struct AskCardRefund {
             let account = try transaction.lockedAccount(.child(child), at: now), account.schoolID == schoolID
         else { throw CardRefundRefused.noPayment }
         if let known = try transaction.cardRefund(id) {
-            guard known.paymentID == paymentID, known.amount == amount, known.reason == reason, known.by == by else {
+            guard known.paymentID == paymentID, known.amount == amount, known.reason == reason, known.by == by,
+                known.origin == .ours
+            else {
                 throw CardRefundRefused.repeatedWithOtherContents
             }
             return known
@@ -91,12 +107,12 @@ struct AskCardRefund {
         }
         let refunds = try transaction.cardRefunds(of: [paymentID])
         guard !refunds.contains(where: { $0.state == .asked }) else { throw CardRefundRefused.waitsAlready }
-        let left = Self.left(of: payment, after: refunds)
-        let most = max(.zero, min(left, account.available))
+        let left = RefundShare(leftOf: payment, after: refunds)
+        let most = max(.zero, min(left.amount, account.available))
         guard amount > .zero, amount <= most else { throw CardRefundRefused.tooMuch(most) }
-        let total = CardRules.back(amount, of: left, fee: payment.fee)
+        let total = CardRules.back(amount, of: left.amount, fee: left.fee)
         // With the whole payment the acquirer repeats its receipt by itself, and wants no other.
-        let receipt = total == payment.total && !payment.isShared ? nil : try receipt(account, in: transaction)
+        let receipt = total == payment.total && !payment.isShared ? nil : try receipt(payment, account, in: transaction)
         let isNew = try transaction.execute(
             """
             insert into card_refund (id, payment_id, account_id, school_id, amount, total, reason, receipt, asked_by, asked_at, ask_at)
@@ -114,17 +130,13 @@ struct AskCardRefund {
         return made
     }
 
-    /// What of a payment has not gone back.
-    static func left(of payment: CardPayment, after refunds: [CardRefund]) -> Money {
-        payment.amount - refunds.filter { $0.state != .refused }.map(\.amount).total
-    }
-
-    private func receipt(_ account: Account, in transaction: borrowing Transaction) throws -> CardReceipt? {
-        let terms = try transaction.cardTerms(of: account.schoolID)
+    /// By the terms of the school that was paid: its shop makes the receipt.
+    private func receipt(_ payment: CardPayment, _ account: Account, in transaction: borrowing Transaction) throws -> CardReceipt? {
+        let terms = try transaction.cardTerms(of: payment.schoolID)
         guard terms.receipts, let taxSystem = terms.taxSystem else { return nil }
         guard let email, StartCardPayment.isAddress(email) else { throw CardRefundRefused.noAddress }
         return CardReceipt(
-            email: email, line: "Возврат аванса за питание, лицевой счёт \(account.number)", taxSystem: taxSystem, vat: terms.vat,
+            email: email, line: "Возврат аванса, лицевой счёт \(account.number)", taxSystem: taxSystem, vat: terms.vat,
             mode: terms.receiptMode)
     }
 }
@@ -141,7 +153,7 @@ extension Transaction {
         try records(
             """
             select id, payment_id, account_id, amount, total, reason, receipt, asked_by, asked_at, state, acquirer_id, asks,
-                ended_at, answer
+                ended_at, answer, origin
             from card_refund where \(condition) order by asked_at, id \(lock)
             """, as: CardRefund.self)
     }

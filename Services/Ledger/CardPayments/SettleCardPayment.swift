@@ -174,6 +174,7 @@ struct SettleCardPayment: Sendable {
                 receipt = null, ask_at = null, ended_at = \(now)
             where id = \(payment.id)
             """)
+        try tx.keepAdvance(of: payment, on: account)
         try tx.post(
             TopUp(id: payment.transferID, amount: payment.amount, method: .bankCard, what: card ?? "", by: payment.by),
             to: account, outbox, at: now)

@@ -79,17 +79,7 @@ struct SettleCardRefund: Sendable {
                 !unlessAskedSince || refund.asks <= asked.asks + 1
             else { return }
             if state == .returned {
-                // Out of the account that the money came from, also when the pupil is at another school by now.
-                guard
-                    let (source) = try tx.first(
-                        "select account_id from entry where transfer_id = \(payment.transferID) and position is null", as: UUID.self)
-                else { return }
-                try tx.post(
-                    Posting(
-                        id: refund.transferID, kind: .return, accountID: account.id, amount: refund.amount, day: account.today,
-                        what: payment.card ?? "", by: refund.by, returned: .init(topUpID: payment.transferID, method: .bankCard),
-                        legs: [.meals(account.id, -refund.amount), .organisation(source, refund.amount)]),
-                    at: now)
+                try tx.postReturn(refund.transferID, refund.amount, of: payment, from: account, by: refund.by, at: now)
             }
             try tx.execute(
                 """

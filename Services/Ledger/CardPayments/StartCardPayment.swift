@@ -90,7 +90,7 @@ struct StartCardPayment: Equatable {
         guard let email, Self.isAddress(email) else { throw CardPaymentRefused.noAddress }
         let numbers: String = accounts.map(\.number).joined(separator: ", ")
         return CardReceipt(
-            email: email, line: "Аванс за питание, \(others.isEmpty ? "лицевой счёт" : "лицевые счета") \(numbers)",
+            email: email, line: "Аванс, \(others.isEmpty ? "лицевой счёт" : "лицевые счета") \(numbers)",
             taxSystem: taxSystem, vat: terms.vat, mode: terms.receiptMode)
     }
 

@@ -64,6 +64,7 @@ extension YooKassa {
         let confirmation: Confirmation?
         let payment_method: Method?
         let cancellation_details: Cancellation?
+        let description: String?
         let test: Bool?
         let refunded_amount: Amount?
         let receipt_registration: String?
@@ -75,7 +76,7 @@ extension YooKassa {
                 payAt: confirmation?.confirmation_url, card: payment_method?.card?.last4,
                 reason: cancellation_details?.reason, isTest: test ?? false, refunded: refunded_amount?.money ?? .zero,
                 receipt: receipt_registration.map { .init(rawValue: $0) ?? .pending }, method: payment_method?.told,
-                madeAt: created_at.flatMap { Date(iso8601: $0) })
+                description: description, madeAt: created_at.flatMap { Date(iso8601: $0) })
         }
     }
 

@@ -13,6 +13,10 @@ struct AccountantsQueues {
         var lines: [WaitingLine] = []
         lines.append(try cashOuts(in: tx))
         lines += try bankPayments(in: tx)
+        lines.append(
+            WaitingLine(
+                title: visit.tr("Differences with ЮKassa"), count: try tx.countOfCardDifferences(at: school),
+                address: CardDifferencesPage.address(school)))
         lines.append(try refunds(in: tx))
 
         // Corrections.

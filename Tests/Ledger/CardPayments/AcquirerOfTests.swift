@@ -72,7 +72,7 @@ actor BadAcquirer: Acquirer {
         orders[order.id] = order
         let payment = AcquirerPayment(
             id: id, status: .pending, total: order.total, order: order.id, payAt: "https://bank.example/\(id)",
-            card: nil, reason: nil, isTest: shop.isTest, madeAt: clock)
+            card: nil, reason: nil, isTest: shop.isTest, description: order.description, madeAt: clock)
         payments[id] = Made(payment: payment)
         return try answer(payment)
     }

@@ -120,6 +120,7 @@ import Testing
             let stale = try await cabinet.reader(school.accountant, provedUntil: .distantPast)
             for act in [
                 "supplier/details", "supplier/payments", "cash-outs/\(some)/payment", "card-payments/\(some)/refunds", "leavers/payouts",
+                "card-payments/\(some)/chargebacks",
                 "leavers/transfers", "payouts/\(some)/order", "payouts/\(some)/payment",
             ] {
                 let question = try await stale.post(root + act, form)

@@ -32,6 +32,11 @@ select put('auto_top_up', 'state', 'active', 'check_at', '2020-01-15');
 select put('auto_top_up', 'state', 'ended', 'ended_at', '2020-01-15');
 select put('auto_debit', 'state', 'announced', 'next_at', '2020-01-15');
 
+-- round OffsetAdvances fails in card_advance
+-- served: count(*) = 0 from card_advance where payment_id = own()
+select put('card_payment', 'state', 'open', 'acquirer_id', own()::text, 'ask_at', '2020-01-15');
+select put('card_advance', 'receipt', '{"email": "payer@school.test", "line": "", "taxSystem": 1, "vat": 1}');
+
 -- round PayContracts fails in funding
 -- served: next_on is null and version = 2 from funding where contract_id = own()
 select put('funding', 'state', 'reserved', 'register_id', own()::text, 'year', '2026', 'parents_part', '0', 'next_on', '2026-11-01');

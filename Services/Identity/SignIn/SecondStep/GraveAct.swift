@@ -16,6 +16,7 @@ enum GraveAct {
         case ("payouts", "payment"), ("certificate-registers", "payments"): "Record the payment"
         case ("cash-outs", "payment"): "Pay out the cash"
         case ("card-payments", "refunds"): "Refund to the bank card"
+        case ("card-payments", "chargebacks"): "Enter the chargeback"
         case ("leavers", "payouts"): "Pay out the leaver's balance"
         case ("leavers", "transfers"): "Move the leaver's balance"
         case ("archive", "removal"): "Destroy the year's archive"

@@ -1,0 +1,110 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the acquirer has otherwise than a school's books, each with its buttons (AC-02). It names nobody (D-05).
+struct CardDifferencesPage: Page {
+    struct Line: Encodable, Sendable, Equatable {
+        let id: UUID
+        let kind: CardDifference.Kind
+        let title: String
+        let advice: String
+        let amount: Money
+        let amountText: String
+        let when: String
+        let account: String?
+        /// Of the payment's page.
+        let path: String?
+        /// The acquirer's number of the payment, where we have no page of it.
+        let bankNumber: String?
+        /// The button that puts it right, and what it sends.
+        let mendText: String?
+        let mend: String?
+        let asksAccount: Bool
+        let closeText: String
+    }
+
+    static let template: String = "desk/card-differences"
+    let title: String
+    let section: String = "desk"
+    let address: String
+    /// Nil where the school has no shop.
+    let compareAddress: String?
+    let standing: String
+    let isUnderWay: Bool
+    let failure: String?
+    let wrong: String?
+    let differences: [Line]
+    /// Says how many wait, when not all are shown.
+    let more: String?
+
+    static func address(_ school: UUID) -> String {
+        Routes.address("/ledger/schools/{school}/card-differences", school)
+    }
+}
+
+extension CardDifferencesPage {
+    private struct Read: Sendable {
+        let hasShop: Bool
+        let comparison: CardComparison?
+        let differences: [CardDifference]
+        let count: Int
+        let numbers: [UUID: String]
+
+        init(_ school: UUID, _ shops: CardShops?, in tx: borrowing Transaction) throws {
+            let shop: String? = try tx.ownShop(of: school)?.number ?? shops?.installation?.number
+            hasShop = shops != nil && shop != nil
+            comparison = try tx.cardComparison(of: shop ?? "")
+            differences = try tx.cardDifferences(at: school)
+            count = try tx.countOfCardDifferences(at: school)
+            let accounts: [(UUID, String)] = try tx.rows(
+                "select id, number from meals_account where id = any(\(differences.compactMap(\.accountID)))",
+                as: UUID.self, String.self)
+            numbers = Dictionary(accounts) { first, _ in first }
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, _ shops: CardShops?, wrong: FieldErrors = FieldErrors()) async throws {
+        let school: UUID = try visit.uuid("school")
+        let read: Read = try await database.read { try Read(school, shops, in: $0) }
+        let last: String? = read.comparison?.comparedAt.map { visit.format.moment($0, now: visit.now) }
+        let isUnderWay: Bool = read.hasShop && read.comparison?.isUnderWay == true
+        let failure: String? = read.comparison?.failure.map {
+            $0 == "invalid_credentials"
+                ? visit.tr("The last comparison failed: ЮKassa does not accept the shop's secret key.")
+                : visit.tr("The last comparison failed: ЮKassa did not answer. It is tried again in ten minutes.")
+        }
+        let never: String =
+            read.hasShop ? visit.tr("Nothing has been compared yet.") : visit.tr("No bank is connected just now.")
+        self.init(
+            title: visit.tr("Comparison with ЮKassa"), address: Self.address(school),
+            compareAddress: read.hasShop
+                ? Routes.address("/ledger/schools/{school}/card-differences/comparison", school) : nil,
+            standing: last.map { visit.tr("Payments, refunds and receipts were last compared %@.", $0) } ?? never,
+            isUnderWay: isUnderWay, failure: isUnderWay ? nil : failure,
+            wrong: wrong["account"] ?? wrong["difference"] ?? wrong["decision"],
+            differences: read.differences.map { Line($0, at: school, read.numbers, visit) },
+            more: read.count > read.differences.count
+                ? visit.tr("The oldest %@ of %@ are shown.", "\(read.differences.count)", "\(read.count)") : nil)
+    }
+}
+
+extension CardDifferencesPage.Line {
+    fileprivate init(_ difference: CardDifference, at school: UUID, _ numbers: [UUID: String], _ visit: Visit) {
+        let mend: DecideDifference.Decision? = DecideDifference.Decision(mending: difference.kind)
+        self.init(
+            id: difference.id(at: school), kind: difference.kind, title: visit.title(of: difference.kind),
+            advice: visit.advice(about: difference.kind), amount: difference.amount,
+            amountText: visit.money(difference.amount),
+            when: visit.format.moment(difference.happenedAt, now: visit.now),
+            account: difference.accountID.flatMap { numbers[$0]?.spacedNumber },
+            path: difference.paymentID.map {
+                Routes.address("/ledger/schools/{school}/card-payments/{payment}", school, $0)
+            },
+            bankNumber: difference.kind == .notCredited ? difference.thing : nil,
+            mendText: mend.map { visit.button(for: $0, difference.kind) }, mend: mend?.rawValue,
+            asksAccount: mend == .credit, closeText: visit.button(for: .close, difference.kind))
+    }
+}

@@ -1,0 +1,46 @@
+import Web
+
+extension Visit {
+    func title(of kind: CardDifference.Kind) -> String {
+        switch kind {
+        case .cabinetRefund: tr("Refunded in the shop's cabinet")
+        case .notCredited: tr("Paid, but on no account")
+        case .notPaid: tr("Credited, but not paid")
+        case .testPayment: tr("Credited from a test shop")
+        case .otherSum: tr("ЮKassa has another sum")
+        case .disputed: tr("Paid, but neither credited nor refunded")
+        case .notRefunded: tr("Taken off the account, but not refunded")
+        case .paymentReceipt: tr("The receipt of a payment was not made")
+        case .refundReceipt: tr("The receipt of a refund was not made")
+        case .offsetReceipt, .offsetRefused: tr("The receipt that offsets an advance was not made")
+        }
+    }
+
+    /// What has happened to the money, and what the accountant can do.
+    func advice(about kind: CardDifference.Kind) -> String {
+        switch kind {
+        case .cabinetRefund: tr("What the account had got of it has been taken off, into debt if need be.")
+        case .notCredited: tr("Find it in ЮKassa's cabinet by its number. If it is a top-up, credit it.")
+        case .notPaid: tr("ЮKassa has no such payment, or has cancelled it. Check that in its cabinet first.")
+        case .testPayment: tr("It was paid with a test card, so no money has come.")
+        case .otherSum, .notRefunded: tr("Settle it with ЮKassa's support.")
+        case .disputed: tr("Refund it in ЮKassa's cabinet, or settle it with its support.")
+        case .paymentReceipt, .refundReceipt, .offsetReceipt, .offsetRefused:
+            tr("Ask ЮKassa's support, or make the receipt by hand on your cash register.")
+        }
+    }
+
+    func button(for decision: DecideDifference.Decision, _ kind: CardDifference.Kind) -> String {
+        switch (decision, kind) {
+        case (.credit, _): tr("Credit the payment")
+        case (.takeOff, _): tr("Take it off the account")
+        case (.sendAgain, _): tr("Send the receipt again")
+        case (.close, .cabinetRefund): tr("Take note")
+        case (.close, .notCredited): tr("It is no top-up")
+        case (.close, .notPaid), (.close, .testPayment): tr("Leave it on the account")
+        case (.close, .otherSum), (.close, .disputed), (.close, .notRefunded): tr("Mark as settled")
+        case (.close, .paymentReceipt), (.close, .refundReceipt), (.close, .offsetReceipt), (.close, .offsetRefused):
+            tr("The receipt has been made")
+        }
+    }
+}

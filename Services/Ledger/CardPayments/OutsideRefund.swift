@@ -1,0 +1,61 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Money of a payment that has gone back without our asking. It leaves the account whatever is left there (AC-02).
+struct OutsideRefund {
+    /// The key of idempotence.
+    let id: UUID
+    let origin: CardRefund.Origin
+    let payment: CardPayment
+    let share: RefundShare
+    let reason: String
+    /// The acquirer's ID of the refund, where it has one.
+    var acquirerID: String?
+    var by: UUID?
+
+    /// Stands for the author of a refund in the cabinet.
+    private static let nobody: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
+
+    /// Writes it and tells the family; the account must be locked.
+    func post(on account: Account, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        let transferID: UUID? = share.amount > .zero ? CardRefund.transferID(of: id) : nil
+        let isNew: Bool =
+            try tx.execute(
+                """
+                insert into card_refund (id, payment_id, account_id, school_id, amount, total, reason, asked_by,
+                    asked_at, state, acquirer_id, ended_at, transfer_id, origin)
+                values (\(id), \(payment.id), \(account.id), \(account.schoolID), \(share.amount), \(share.total),
+                    \(reason), \(by ?? Self.nobody), \(now), 'returned', \(acquirerID), \(now), \(transferID),
+                    \(origin.rawValue))
+                on conflict (id) do nothing
+                """) == 1
+        guard isNew else { throw CardRefundRefused.repeatedWithOtherContents }
+        guard let transferID else { return }
+        try tx.postReturn(transferID, share.amount, of: payment, from: account, by: by, at: now)
+        let kind: MovementKind = origin == .unpaid ? .cancelledTopUp : .cardReturn
+        try tx.say(kind, transferID, of: payment.child, -share.amount, by: by, outbox, at: now)
+        try tx.tell(payment.child, outbox, at: now)
+    }
+}
+
+extension Transaction {
+    /// Moves money of a credited payment back to the account that it came from, also when the pupil is at another
+    /// school by now. The child's account must be locked.
+    func postReturn(
+        _ id: UUID, _ amount: Money, of payment: CardPayment, from account: Account, by: UUID?, at now: Date
+    ) throws {
+        let source: UUID? = try first(
+            "select account_id from entry where transfer_id = \(payment.transferID) and position is null",
+            as: UUID.self)
+        guard let source else { throw CardRefundRefused.noPayment }
+        try post(
+            Posting(
+                id: id, kind: .return, accountID: account.id, amount: amount, day: account.today,
+                what: payment.card ?? "", by: by, returned: .init(topUpID: payment.transferID, method: .bankCard),
+                legs: [.meals(account.id, -amount), .organisation(source, amount)]),
+            at: now)
+    }
+}
