@@ -11,7 +11,9 @@ package enum WhenOrderChanges {
     package static let hearing = Hearing(
         queue: "journal.orders",
         [
-            .batch(PupilOrderChanged.self, endUnnamed: { try endUnnamed(in: $0, $1) }) { received, tx, _ in try remember(received, in: tx) },
+            .batch(PupilOrderChanged.self, endUnnamed: { try endUnnamed(in: $0, $1) }) { received, tx, _ in
+                try remember(received, in: tx)
+            },
             .batch(PersonalFileChanged.self) { received, tx, _ in try PersonalFiles.remember(received, in: tx) },
         ])
 
