@@ -72,9 +72,7 @@ struct RecoverDebits: Sendable {
             lostFrom == seen.lostFrom
         else { return 0 }
         for told in payments where told.status != .canceled {
-            guard let id = told.order, let total = told.total, try tx.cardPayment(.acquirer(told.id)) == nil else {
-                continue
-            }
+            guard let id = told.order, let total = told.total else { continue }
             // Its terms may be lost too: then all that was paid goes to the account.
             let above: Money = total - topUp.sums.amount
             let fee: Money = (Money.zero...topUp.fee).contains(above) ? above : .zero
