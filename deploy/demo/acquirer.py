@@ -19,7 +19,12 @@ from acquiring.bank import Bank
 from acquiring.server import Handler
 
 
-def main():
+def leave_when_input_ends(server: ThreadingHTTPServer) -> None:
+    sys.stdin.read()
+    server.shutdown()
+
+
+def main() -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("--port", type=int, default=0)
     parser.add_argument("--shop", required=True)
@@ -34,7 +39,7 @@ def main():
     Handler.bank = Bank(options)
     print(options.port, flush=True)
     if options.until_input_ends:
-        threading.Thread(target=lambda: (sys.stdin.read(), server.shutdown()), daemon=True).start()
+        threading.Thread(target=leave_when_input_ends, args=(server,), daemon=True).start()
     server.serve_forever()
 
 

@@ -3,8 +3,11 @@ import base64
 import copy
 import datetime
 import json
+from email.message import Message
 
-from .protocol import Refused, invalid, listed
+from .bank import Bank
+from .protocol import JSON, Refused, invalid, listed
+from .shop import Shop
 
 KEY_LIVES = datetime.timedelta(days=1)
 
@@ -13,7 +16,7 @@ class Lost(Exception):
     """The connection ends without an answer."""
 
 
-def answer(bank, method, path, query, headers, raw):
+def answer(bank: Bank, method: str, path: str, query: dict[str, str], headers: Message, raw: bytes) -> JSON:
     shop = authenticated(bank, headers.get("Authorization"))
     if method == "POST" and bank.spends("lose") or bank.by_chance("loseQuestions"):
         raise Lost
@@ -27,14 +30,14 @@ def answer(bank, method, path, query, headers, raw):
     return told
 
 
-def authenticated(bank, header):
+def authenticated(bank: Bank, header: str | None) -> Shop:
     for shop in bank.shops.values():
         if header == "Basic " + base64.b64encode(f"{shop.number}:{shop.secret}".encode()).decode():
             return shop
     raise Refused(401, "invalid_credentials", "Authentication by given credentials failed")
 
 
-def look(shop, parts, query):
+def look(shop: Shop, parts: list[str], query: dict[str, str]) -> JSON:
     kinds = {"payments": shop.payments, "refunds": shop.refunds, "receipts": shop.receipts,
              "payment_methods": shop.methods}
     if parts == ["me"]:
@@ -47,7 +50,7 @@ def look(shop, parts, query):
     raise Refused(404, "not_found", "no such thing")
 
 
-def change_once(shop, parts, headers, raw):
+def change_once(shop: Shop, parts: list[str], headers: Message, raw: bytes) -> JSON:
     try:
         body = json.loads(raw or b"{}")
     except ValueError:
@@ -64,10 +67,11 @@ def change_once(shop, parts, headers, raw):
         shop.keys[key] = known
     if known["request"] != (parts, raw):
         raise invalid("Idempotence key was used with another request", "Idempotence-Key")
-    return known["answer"]
+    kept: JSON = known["answer"]
+    return kept
 
 
-def change(shop, parts, body):
+def change(shop: Shop, parts: list[str], body: JSON) -> JSON:
     makers = {"payments": shop.create, "refunds": shop.refund, "receipts": shop.offset,
               "payment_methods": shop.save_method}
     if len(parts) == 1 and parts[0] in makers:

@@ -20,13 +20,14 @@ state    {"shop"}  answers all its `payments`, `refunds`, `receipts` and `method
 """
 import datetime
 
-from .protocol import Refused, moment
+from .bank import Bank
+from .protocol import JSON, Refused, moment
 
 SHOP_FIELDS = {"test": "is_test", "register": "register", "secret": "secret", "enabled": "is_enabled",
                "debits": "may_debit"}
 
 
-def answer(bank, name, body):
+def answer(bank: Bank, name: str, body: JSON) -> JSON:
     shop = bank.shop(body.get("shop", bank.first.number))
     if name == "trouble":
         if "seed" in body:
@@ -40,7 +41,7 @@ def answer(bank, name, body):
             setattr(shop, SHOP_FIELDS[field], body[field])
     elif name == "refund":
         asked = {"payment_id": body.get("payment"), "amount": {"value": body.get("value"), "currency": "RUB"}}
-        return bank.shop_of(asked["payment_id"]).refund(asked, in_cabinet=True)
+        return bank.shop_of(body.get("payment", "")).refund(asked, in_cabinet=True)
     elif name == "finish":
         for each in bank.shops.values():
             each.finish(body.get("well", True))

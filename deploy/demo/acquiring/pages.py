@@ -1,7 +1,9 @@
 """What people see: the payer's pages, the list of shops, and a shop's own cabinet."""
 from html import escape
 
-from .protocol import Refused
+from .bank import Bank
+from .protocol import JSON, Refused
+from .shop import Shop
 
 # The bank's pages are none of ours and look so.
 STYLE = (
@@ -27,24 +29,24 @@ class SeeOther(Exception):
     """The browser goes on to the address."""
 
 
-def document(title, body):
+def document(title: str, body: str) -> str:
     return ('<!doctype html><html lang="ru"><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
             f'<link rel="icon" href="data:,"><style>{STYLE}</style><title>{title}</title>'
             f"<body><p>Учебный эквайринг: настоящие деньги не списываются.</p>{body}</body></html>")
 
 
-def post(act, words, fields="", **hidden):
+def post(act: str, words: str, fields: str = "", **hidden: str) -> str:
     given = "".join(f'<input type="hidden" name="{name}" value="{escape(value)}">' for name, value in hidden.items())
     return f'<form method="post">{given}{fields} <button name="act" value="{act}">{words}</button></form>'
 
 
-def choice(label, name, options, chosen):
+def choice(label: str, name: str, options: dict[str, str], chosen: str | None) -> str:
     drawn = "".join(f'<option value="{value}"{" selected" * (value == (chosen or ""))}>{words}</option>'
                     for value, words in options.items())
     return f'<label>{label} <select name="{name}">{drawn}</select></label>'
 
 
-def answer(bank, path, form):
+def answer(bank: Bank, path: str, form: dict[str, str] | None) -> str:
     """The page at a path; `form` is None unless one was sent."""
     kind, _, number = path.strip("/").partition("/")
     if kind in ("pay", "save"):
@@ -56,7 +58,7 @@ def answer(bank, path, form):
     raise Refused(404, "not_found", "no such address")
 
 
-def payers_page(shop, kind, number, form):
+def payers_page(shop: Shop, kind: str, number: str, form: dict[str, str] | None) -> str:
     thing = shop.find(shop.payments if kind == "pay" else shop.methods, number)
     way_back = shop.hidden[number].get("return")
     if way_back is None:
@@ -77,7 +79,7 @@ def payers_page(shop, kind, number, form):
     return document(f"Оплата {heading}" if kind == "pay" else heading, f"<h1>{heading}</h1><p>{words}</p>{buttons}")
 
 
-def shops(bank, form):
+def shops(bank: Bank, form: dict[str, str] | None) -> str:
     if form is not None:
         if form.get("act") in ("real", "test"):
             raise SeeOther(f"/cabinet/{bank.open_shop(is_test=form['act'] == 'test').number}")
@@ -93,7 +95,7 @@ def shops(bank, form):
                                 f"{post('test', 'Открыть тестовый магазин')}<h2>Неполадки</h2>{switches}")
 
 
-def cabinet(shop, form):
+def cabinet(shop: Shop, form: dict[str, str] | None) -> str:
     wrong = ""
     if form is not None:
         try:
@@ -116,7 +118,7 @@ def cabinet(shop, form):
         '<p><a href="/">Все магазины</a></p>')
 
 
-def act_in_cabinet(shop, form):
+def act_in_cabinet(shop: Shop, form: dict[str, str]) -> None:
     act = form.get("act")
     if act == "refund":
         amount = {"value": form.get("value", "").strip().replace(",", "."), "currency": "RUB"}
@@ -129,7 +131,7 @@ def act_in_cabinet(shop, form):
         shop.hidden[form["method"]]["refusal"] = form.get("refusal")
 
 
-def payment_row(shop, payment):
+def payment_row(shop: Shop, payment: JSON) -> str:
     number = payment["id"]
     lines = [f"<b>{payment['amount']['value']} ₽</b>, {STATES[payment['status']]}", escape(payment["description"]),
              f"<small>{number}</small>"]
@@ -138,5 +140,5 @@ def payment_row(shop, payment):
     lines += [f"Чек «{escape(receipt['items'][0]['description'])}», {receipt['settlements'][0]['amount']['value']} ₽: "
               + STATES[receipt["status"]] for receipt in shop.receipts.values() if receipt.get("payment_id") == number]
     field = '<label>Сумма возврата <input name="value" inputmode="decimal" size="8" required></label>'
-    refund = post("refund", "Вернуть", field, payment=number) * payment["refundable"]
+    refund = post("refund", "Вернуть", field, payment=number) if payment["refundable"] else ""
     return f'<li id="{number}">{"<br>".join(lines)}{refund}</li>'

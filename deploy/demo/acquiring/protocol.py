@@ -1,6 +1,9 @@
 """How ЮKassa writes and checks sums, receipts, lists and refusals."""
 import base64
 import datetime
+from typing import Any
+
+JSON = dict[str, Any]
 
 # What a line may say of the way it is paid: ЮKassa's own receipts, and other cash registers.
 MODES = {
@@ -13,20 +16,20 @@ MODES = {
 class Refused(Exception):
     """An answer that is no success: status, code, words, field."""
 
-    def __init__(self, status, code, description, parameter=None):
+    def __init__(self, status: int, code: str, description: str, parameter: str | None = None) -> None:
         super().__init__(description)
         self.status, self.code, self.description, self.parameter = status, code, description, parameter
 
 
-def invalid(description, parameter=None):
+def invalid(description: str, parameter: str | None = None) -> Refused:
     return Refused(400, "invalid_request", description, parameter)
 
 
-def moment(text):
+def moment(text: str) -> datetime.datetime:
     return datetime.datetime.fromisoformat(text.replace("Z", "+00:00"))
 
 
-def kopecks(amount, parameter="amount"):
+def kopecks(amount: Any, parameter: str = "amount") -> int:
     """The sum of an amount; whatever is none is refused as they do."""
     try:
         value, currency = amount["value"], amount["currency"]
@@ -41,11 +44,11 @@ def kopecks(amount, parameter="amount"):
     return number
 
 
-def roubles(number):
+def roubles(number: int) -> JSON:
     return {"value": f"{number // 100}.{number % 100:02d}", "currency": "RUB"}
 
 
-def check_receipt(receipt, total, register):
+def check_receipt(receipt: JSON | None, total: int, register: str) -> None:
     if receipt is None:
         return
     items = receipt.get("items") or []
@@ -64,7 +67,7 @@ def check_receipt(receipt, total, register):
         raise invalid("Receipt sum differs from payment amount", "receipt.items")
 
 
-def listed(things, query):
+def listed(things: list[tuple[str, JSON]], query: dict[str, str]) -> JSON:
     """A page of things that are given as (time of making, thing), oldest first. Lists run from the newest."""
     try:
         limit = int(query.get("limit", "10"))
@@ -78,7 +81,7 @@ def listed(things, query):
     wanted = {name: query[name] for name in ("payment_id", "refund_id", "status") if name in query}
     found = [(place, thing) for place, (made, thing) in enumerate(things[:end])
              if since <= moment(made) < until and all(thing.get(name) == value for name, value in wanted.items())][::-1]
-    page = {"type": "list", "items": [thing for _, thing in found[:limit]]}
+    page: JSON = {"type": "list", "items": [thing for _, thing in found[:limit]]}
     if len(found) > limit:
         page["next_cursor"] = base64.b64encode(str(found[limit - 1][0]).encode()).decode()
     return page

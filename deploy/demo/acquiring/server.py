@@ -5,23 +5,24 @@ import uuid
 from http.server import BaseHTTPRequestHandler
 
 from . import api, controls, pages
+from .bank import Bank
 from .protocol import Refused
 
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    bank = None
+    bank: Bank
 
-    def log_message(self, *_):
+    def log_message(self, format: str, *args: object) -> None:
         pass
 
-    def do_GET(self):
+    def do_GET(self) -> None:
         self.serve("GET", b"")
 
-    def do_POST(self):
+    def do_POST(self) -> None:
         self.serve("POST", self.rfile.read(int(self.headers.get("Content-Length") or 0)))
 
-    def serve(self, method, raw):
+    def serve(self, method: str, raw: bytes) -> None:
         try:
             with self.bank.lock:
                 status, fields, text = self.answer(method, raw)
@@ -34,7 +35,7 @@ class Handler(BaseHTTPRequestHandler):
         except (api.Lost, BrokenPipeError, ConnectionResetError):
             self.close_connection = True
 
-    def answer(self, method, raw):
+    def answer(self, method: str, raw: bytes) -> tuple[int, dict[str, str], str]:
         address = urllib.parse.urlparse(self.path)
         path, query = address.path, dict(urllib.parse.parse_qsl(address.query))
         status = 200

@@ -1,13 +1,19 @@
 """One shop: its payments, refunds, receipts and saved methods, and what may become of them."""
-import uuid
+from __future__ import annotations
 
-from .protocol import Refused, check_receipt, invalid, kopecks, roubles
+import uuid
+from typing import TYPE_CHECKING
+
+from .protocol import JSON, Refused, check_receipt, invalid, kopecks, roubles
+
+if TYPE_CHECKING:
+    from .bank import Bank
 
 CARD = {"first6": "555555", "last4": "4477", "expiry_month": "12", "expiry_year": "2030", "card_type": "MasterCard"}
 MOST_RECEIPTS = 30
 
 
-def described(kind):
+def described(kind: str | None) -> JSON:
     """What is told of a way to pay."""
     if kind == "sbp":
         return {"type": "sbp", "payer_bank_details": {"bank_id": "100000000111", "bic": "044525225"}}
@@ -17,43 +23,50 @@ def described(kind):
 class Shop:
     """`register` is None, "own" or "other". With one, every payment needs a receipt; without, it may have one."""
 
-    def __init__(self, bank, number, secret, is_test, has_sbp, register=None):
+    def __init__(
+        self, bank: Bank, number: str, secret: str, is_test: bool, has_sbp: bool, register: str | None = None
+    ) -> None:
         self.bank, self.number, self.secret = bank, number, secret
         self.is_test, self.has_sbp, self.register = is_test, has_sbp, register
         self.is_enabled, self.may_debit = True, True
-        self.payments, self.refunds, self.receipts, self.methods, self.keys = {}, {}, {}, {}, {}
+        self.payments: dict[str, JSON] = {}
+        self.refunds: dict[str, JSON] = {}
+        self.receipts: dict[str, JSON] = {}
+        self.methods: dict[str, JSON] = {}
+        self.keys: dict[str, JSON] = {}
         # What a request has said and no answer shows, by the ID of its payment, method or receipt.
-        self.hidden = {}
+        self.hidden: dict[str, JSON] = {}
 
-    def me(self):
-        told = {"account_id": self.number, "status": "enabled" if self.is_enabled else "disabled", "test": self.is_test,
-                "itn": "7707083893", "payment_methods": ["bank_card"] + ["sbp"] * self.has_sbp,
-                "fiscalization_enabled": self.register is not None}
+    def me(self) -> JSON:
+        told: JSON = {
+            "account_id": self.number, "status": "enabled" if self.is_enabled else "disabled", "test": self.is_test,
+            "itn": "7707083893", "payment_methods": ["bank_card"] + ["sbp"] * self.has_sbp,
+            "fiscalization_enabled": self.register is not None}
         if self.register:
             told["fiscalization"] = {"enabled": True, "provider": "avanpost" if self.register == "own" else "atol"}
         return told
 
-    def find(self, things, number):
+    def find(self, things: dict[str, JSON], number: str) -> JSON:
         if number not in things:
             raise Refused(404, "not_found", f"{number} doesn't exist")
         return things[number]
 
-    def check_receipt(self, receipt, total):
+    def check_receipt(self, receipt: JSON | None, total: int) -> None:
         check_receipt(receipt, total, self.register or self.bank.trouble["receipts"])
 
-    def check_way(self, kind):
+    def check_way(self, kind: str | None) -> None:
         if kind not in self.me()["payment_methods"]:
             raise invalid("Payment method is not available", "payment_method_data.type")
 
-    def way_back(self, body):
+    def way_back(self, body: JSON) -> str:
         confirmation = body.get("confirmation") or {}
         if confirmation.get("type") != "redirect" or not confirmation.get("return_url"):
             raise invalid("Incorrect confirmation", "confirmation")
-        return confirmation["return_url"]
+        return str(confirmation["return_url"])
 
     # Payments
 
-    def create(self, body):
+    def create(self, body: JSON) -> JSON:
         total, metadata = kopecks(body.get("amount")), body.get("metadata") or {}
         recurs = body.get("save_payment_method") or "payment_method_id" in body
         if not self.is_enabled or recurs and not self.may_debit:
@@ -65,7 +78,7 @@ class Shop:
         if self.register and body.get("receipt") is None:
             raise invalid("Receipt is missing or illegal", "receipt")
         self.check_receipt(body.get("receipt"), total)
-        payment = {
+        payment: JSON = {
             "id": str(uuid.uuid4()), "status": "pending", "paid": False, "amount": roubles(total),
             "created_at": self.bank.now(), "description": body.get("description") or "", "metadata": metadata,
             "refundable": False, "test": self.is_test, "recipient": {"account_id": self.number, "gateway_id": "100700"},
@@ -85,7 +98,7 @@ class Shop:
         self.payments[payment["id"]], self.hidden[payment["id"]] = payment, hidden
         return payment
 
-    def debit(self, payment, hidden, number):
+    def debit(self, payment: JSON, hidden: JSON, number: str) -> JSON:
         method = self.methods.get(number)
         if method is None or not method["saved"]:
             raise invalid("This payment_method_id doesn't exist or is not saved", "payment_method_id")
@@ -103,13 +116,13 @@ class Shop:
             self.end(payment, "payment_network", outcome)
         return payment
 
-    def held(self, number):
+    def held(self, number: str) -> JSON:
         payment = self.find(self.payments, number)
         if payment["status"] != "waiting_for_capture":
             raise invalid(f"Incorrect payment status: {payment['status']}", "payment_id")
         return payment
 
-    def capture(self, number, body):
+    def capture(self, number: str, body: JSON) -> JSON:
         payment, hidden = self.held(number), self.hidden[number]
         total = kopecks(body["amount"]) if body.get("amount") else hidden["total"]
         if total > hidden["total"]:
@@ -119,18 +132,19 @@ class Shop:
         self.succeed(payment)
         return payment
 
-    def cancel(self, number):
+    def cancel(self, number: str) -> JSON:
         payment = self.held(number)
         self.end(payment, "merchant", "canceled_by_merchant")
         return payment
 
-    def answer(self, number, agrees):
+    def answer(self, number: str, agrees: bool) -> None:
         """The payer says yes or no on the bank's page."""
         payment, hidden = self.payments[number], self.hidden[number]
         if payment["status"] != "pending":
             return
         if not agrees:
-            return self.end(payment, "payment_network", "general_decline")
+            self.end(payment, "payment_network", "general_decline")
+            return
         payment["payment_method"] = {**described(hidden["way"]), "id": number, "saved": hidden["saves"] is True}
         if hidden["saves"]:
             self.methods[number] = {
@@ -141,7 +155,7 @@ class Shop:
             payment.update(status="waiting_for_capture", paid=True)
             self.bank.say("payment.waiting_for_capture", payment)
 
-    def succeed(self, payment):
+    def succeed(self, payment: JSON) -> None:
         hidden = self.hidden[payment["id"]]
         payment.update(status="succeeded", paid=True, refundable=True, captured_at=self.bank.now(),
                        income_amount=roubles(hidden["total"] - hidden["total"] * 28 // 1000))
@@ -150,7 +164,7 @@ class Shop:
             self.register_receipt(hidden["receipt"], "cashless", hidden["total"], payment, payment_id=payment["id"])
         self.bank.say("payment.succeeded", payment)
 
-    def end(self, payment, party, reason):
+    def end(self, payment: JSON, party: str, reason: str) -> None:
         payment.update(
             status="canceled", paid=False, refundable=False, cancellation_details={"party": party, "reason": reason})
         payment.pop("confirmation", None)
@@ -158,7 +172,7 @@ class Shop:
 
     # Methods that are saved without money
 
-    def save_method(self, body):
+    def save_method(self, body: JSON) -> JSON:
         if not self.may_debit:
             raise Refused(403, "forbidden", "This store can't make recurring payments")
         self.check_way(body.get("type"))
@@ -170,7 +184,7 @@ class Shop:
             "confirmation": {"type": "redirect", "confirmation_url": f"{self.bank.address}/save/{number}"}}
         return self.methods[number]
 
-    def answer_saving(self, number, agrees):
+    def answer_saving(self, number: str, agrees: bool) -> None:
         method = self.methods[number]
         if method["status"] != "pending":
             return
@@ -182,8 +196,8 @@ class Shop:
 
     # Refunds
 
-    def refund(self, body, in_cabinet=False):
-        number = body.get("payment_id")
+    def refund(self, body: JSON, in_cabinet: bool = False) -> JSON:
+        number = body.get("payment_id", "")
         if self.payments.get(number, {}).get("status") != "succeeded":
             raise invalid("Payment cannot be refunded", "payment_id")
         total, hidden = kopecks(body.get("amount")), self.hidden[number]
@@ -196,8 +210,8 @@ class Shop:
             if hidden["receipt"] and (body.get("receipt") is None) != (total == hidden["total"]):
                 raise invalid("Receipt is for partial refunds only, and needed for them", "receipt")
             self.check_receipt(body.get("receipt"), total)
-        refund = {"id": str(uuid.uuid4()), "payment_id": number, "status": "pending", "amount": roubles(total),
-                  "created_at": self.bank.now(), "description": body.get("description") or ""}
+        refund: JSON = {"id": str(uuid.uuid4()), "payment_id": number, "status": "pending", "amount": roubles(total),
+                        "created_at": self.bank.now(), "description": body.get("description") or ""}
         self.refunds[refund["id"]] = refund
         hidden["refunded"] += total
         if not in_cabinet and self.bank.spends("refuse"):
@@ -206,14 +220,15 @@ class Shop:
             self.end_refund(refund, well=True)
         return refund
 
-    def end_refund(self, refund, well):
+    def end_refund(self, refund: JSON, well: bool) -> None:
         payment, hidden = self.payments[refund["payment_id"]], self.hidden[refund["payment_id"]]
         total = kopecks(refund["amount"])
         if not well:
             hidden["refunded"] -= total
-            return refund.update(
+            refund.update(
                 status="canceled",
                 cancellation_details={"party": "refund_network", "reason": self.bank.trouble["refundReason"]})
+            return
         refund.update(status="succeeded")
         gone = total + (kopecks(payment["refunded_amount"]) if "refunded_amount" in payment else 0)
         payment.update(refunded_amount=roubles(gone), refundable=gone < hidden["total"])
@@ -223,9 +238,9 @@ class Shop:
 
     # Receipts
 
-    def offset(self, body):
+    def offset(self, body: JSON) -> JSON:
         """The receipt that offsets an advance."""
-        number, settlements = body.get("payment_id"), body.get("settlements") or []
+        number, settlements = body.get("payment_id", ""), body.get("settlements") or []
         if body.get("type") != "payment" or body.get("send") is not True or not settlements:
             raise invalid("Type, send and settlements are required")
         if self.payments.get(number, {}).get("status") != "succeeded":
@@ -236,16 +251,16 @@ class Shop:
         self.check_receipt(body, total)
         return self.register_receipt(body, settlements[0].get("type"), total, None, payment_id=number)
 
-    def register_receipt(self, data, settlement, total, owner, **of):
+    def register_receipt(self, data: JSON, settlement: str, total: int, owner: JSON | None, **of: str) -> JSON:
         fails, waits = self.bank.spends("failReceipts"), self.bank.trouble["slowReceipts"]
-        receipt = {"id": f"rt-{uuid.uuid4()}", "type": "refund" if "refund_id" in of else "payment", **of,
-                   "items": data["items"], "settlements": [{"type": settlement, "amount": roubles(total)}]}
+        receipt: JSON = {"id": f"rt-{uuid.uuid4()}", "type": "refund" if "refund_id" in of else "payment", **of,
+                         "items": data["items"], "settlements": [{"type": settlement, "amount": roubles(total)}]}
         self.receipts[receipt["id"]] = receipt
         self.hidden[receipt["id"]] = {"made": self.bank.now(), "owner": owner}
         self.set_receipt(receipt, "canceled" if fails else "pending" if waits else "succeeded")
         return receipt
 
-    def set_receipt(self, receipt, status):
+    def set_receipt(self, receipt: JSON, status: str) -> None:
         """No notification tells of it."""
         receipt["status"] = status
         if status == "succeeded":
@@ -254,11 +269,14 @@ class Shop:
         if owner is not None:
             owner["receipt_registration"] = status
 
-    def finish(self, well):
+    def finish(self, well: bool) -> None:
         """Ends the debits, refunds and receipts that wait."""
         for payment in self.payments.values():
             if payment["status"] == "pending" and "confirmation" not in payment:
-                self.succeed(payment) if well else self.end(payment, "payment_network", "general_decline")
+                if well:
+                    self.succeed(payment)
+                else:
+                    self.end(payment, "payment_network", "general_decline")
         for refund in self.refunds.values():
             if refund["status"] == "pending":
                 self.end_refund(refund, well)
