@@ -480,7 +480,8 @@
       const sales = new Map([...await sent(), ...queue.filter((one) => !one.undoes).map((one) => ({ ...one, isWaiting: true }))].map((sale) => [sale.saleID, sale]));
       // A supply that is fetched right after a sale knows it, even within the same second.
       const second = (time) => Math.floor(new Date(time) / 1000);
-      return [...sales.values()].sort((a, b) => new Date(b.soldAt) - new Date(a.soldAt)).map((sale) => ({
+      // What waits came last, also where this clock is a little behind the server's.
+      return [...sales.values()].sort((a, b) => (b.place || 0) - (a.place || 0) || new Date(b.soldAt) - new Date(a.soldAt)).map((sale) => ({
         ...sale, person: sale.person || sale.buyer, isUndone: Boolean(sale.undoneBecause) || undone.has(sale.saleID), isNew: sale.isWaiting || second(sale.soldAt) > second(supply.at),
       }));
     }
