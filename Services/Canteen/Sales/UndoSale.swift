@@ -20,7 +20,8 @@ struct UndoSale {
     static let maximumReasonLength: Int = 80
 
     static var problem: Problem {
-        Problem(.conflict, "Your own sale can be taken back once, within an hour; later it takes a request for a refund")
+        Problem(
+            .conflict, "Your own sale can be taken back once, within an hour; later it takes a request for a refund")
     }
 
     let saleID: UUID
@@ -57,7 +58,8 @@ struct UndoSale {
                 and state = 'completed' for update
             """, in: tx
         ).first
-        guard let own, try Self.withdraw(own, because: reason, note: "the cashier undid it: \(reason)", in: tx, outbox: outbox)
+        guard let own,
+            try Self.withdraw(own, because: reason, note: "the cashier undid it: \(reason)", in: tx, outbox: outbox)
         else { throw Refused.tooLate }
         return nil
     }
@@ -66,7 +68,9 @@ struct UndoSale {
     ///
     /// - Returns: false while Ledger has not answered the sale; then it is to be sent again.
     /// - Throws: `Refused`.
-    func settle(at school: UUID, pressedAt: Date, now: Date, in tx: borrowing Transaction, outbox: Outbox) throws -> Bool {
+    func settle(at school: UUID, pressedAt: Date, now: Date, in tx: borrowing Transaction, outbox: Outbox) throws
+        -> Bool
+    {
         if let cash = try CashSale.locked(saleID, in: tx) {
             guard cash.schoolID == school, !cash.isUndone else { return true }
         } else {
@@ -86,14 +90,17 @@ struct UndoSale {
     ///   - note: what an operator reads in Ledger.
     /// - Returns: false if the sale is not paid, or is being taken back already.
     @discardableResult
-    static func withdraw(_ sale: Sale, because reason: String, note: String, in tx: borrowing Transaction, outbox: Outbox) throws -> Bool {
+    static func withdraw(
+        _ sale: Sale, because reason: String, note: String, in tx: borrowing Transaction, outbox: Outbox
+    ) throws -> Bool {
         let accepted = try tx.first(
             "update attempt set state = 'withdrawing' where sale_id = \(sale.id) and state = 'accepted' returning charge_id, number",
             as: UUID.self, Int.self)
         guard let (charge, number) = accepted else { return false }
         try tx.execute("update sale set undone_because = \(reason) where id = \(sale.id)")
         try outbox.publish(
-            WithdrawCharge(chargeID: charge, saleID: sale.id, attempt: number, personID: sale.personID, reason: note), in: tx)
+            WithdrawCharge(chargeID: charge, saleID: sale.id, attempt: number, personID: sale.personID, reason: note),
+            in: tx)
         return true
     }
 }

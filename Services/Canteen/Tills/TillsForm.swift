@@ -7,7 +7,8 @@ import Web
 /// Adds, renames and ends a school's tills from their page.
 struct TillsForm {
     static let name: Input<String> = .line(
-        "name", .tr("Name of the till"), maximumLength: Till.longestName, hint: .tr("Families read it: «Till 1», «Buffet».")
+        "name", .tr("Name of the till"), maximumLength: Till.longestName,
+        hint: .tr("Families read it: «Till 1», «Buffet».")
     )
 
     let database: Database
@@ -21,7 +22,8 @@ struct TillsForm {
         book.page("/canteen/tills", .manageDevices, about: .anySchool) { [database] in
             try await TillsPage(for: $0, school: nil, database)
         }
-        book.page("/canteen/schools/{school}/tills", .manageDevices, about: subject, inputs: Input.saved) { [database] in
+        book.page("/canteen/schools/{school}/tills", .manageDevices, about: subject, inputs: Input.saved) {
+            [database] in
             try await TillsPage(for: $0, school: $0.uuid("school"), database)
         }
         book.form("/canteen/schools/{school}/tills", .manageDevices, about: subject, inputs: Self.name, again: again) {

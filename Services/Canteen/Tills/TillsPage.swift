@@ -52,7 +52,9 @@ extension TillsPage {
             : LinkRow(
                 visit.tr("School"),
                 all.map {
-                    .init($0.name, Routes.address("/canteen/schools/{school}/tills", $0.id), isCurrent: $0.id == chosen.id)
+                    .init(
+                        $0.name, Routes.address("/canteen/schools/{school}/tills", $0.id), isCurrent: $0.id == chosen.id
+                    )
                 })
         rows = tills.map { till in
             Row(

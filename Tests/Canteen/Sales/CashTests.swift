@@ -47,19 +47,23 @@ import Testing
             let sale: UUID = .v7()
             func pay(_ given: String, buns: Int = 1) async throws -> Browser.Seen {
                 try await cashier.post(
-                    "/canteen/till/cash-sales", ["sale": sale.text, "item-\(canteen.bun.text)": "\(buns)", "given": given])
+                    "/canteen/till/cash-sales",
+                    ["sale": sale.text, "item-\(canteen.bun.text)": "\(buns)", "given": given])
             }
             for wrong in ["32", "много", "0012345678"] { #expect(try await pay(wrong).status == .unprocessableContent) }
             for _ in 1...2 { #expect(try await pay("50").body.contains("Сдача: 17,50\u{a0}₽")) }
             #expect(try await pay("100", buns: 2).status == .conflict)
-            var bill: [String: String] = ["sale": sale.text, "person": canteen.masha.text, "item-\(canteen.bun.text)": "1"]
+            var bill: [String: String] = [
+                "sale": sale.text, "person": canteen.masha.text, "item-\(canteen.bun.text)": "1",
+            ]
             #expect(try await cashier.post("/canteen/till/sales", bill).status == .conflict)
             bill.merge(["sale": UUID.v7().text, "given": "50"]) { $1 }
             #expect(try await cashier.post("/canteen/till/sales", bill).status == .unprocessableContent)
             #expect(try await canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
             for report in ["goods", "day"] {
                 PagesTests.isWhole(try await cashier.get("/canteen/till/\(report)"))
-                #expect(try await cashier.get("/canteen/till/\(report).json").body.contains("\"takings\":\"32,50\u{a0}₽\""))
+                #expect(
+                    try await cashier.get("/canteen/till/\(report).json").body.contains("\"takings\":\"32,50\u{a0}₽\""))
             }
             let address: String = "/canteen/till/sales/\(sale.text)/undoing"
             #expect(try await cashier.post(address, ["reason": "не тот товар"]).body.contains("верните 32,50\u{a0}₽"))
@@ -92,7 +96,8 @@ import Testing
         }
     }
 
-    @Test("A card alone sells its meal once; a diet, a name and a missing meal sell nothing") func scans() async throws {
+    @Test("A card alone sells its meal once; a diet, a name and a missing meal sell nothing") func scans() async throws
+    {
         try await Counter.story(canteen) { counter in
             try await canteen.serve()
             let cashier: Browser = try await cashier(counter)
@@ -156,7 +161,8 @@ import Testing
             let cashier: Browser = try await cashier(counter)
             let list: PriceList = try await prices()
             #expect(try await cashier.post("/canteen/till/shift", ["counted": "-1"]).status == .unprocessableContent)
-            #expect(try await cashier.post("/canteen/till/shift", ["float": "500", "counted": "515"]).status == .seeOther)
+            #expect(
+                try await cashier.post("/canteen/till/shift", ["float": "500", "counted": "515"]).status == .seeOther)
             #expect(try await cashier.get("/canteen/till/shift").body.contains("Излишек: 15\u{a0}₽"))
             let late: String = tea(.v7(), list)
             for _ in 1...2 { _ = try await cashier.postJSON("/canteen/till/offline-cash-sales", late) }

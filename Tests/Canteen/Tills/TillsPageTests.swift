@@ -17,7 +17,8 @@ import Testing
         try await Counter.story(canteen) { counter in
             let person: UUID = .v7()
             let role: RoleHeld = RoleHeld(schoolID: canteen.school, role: .curator, classID: nil)
-            let rights: RightsChanged = RightsChanged(personID: person, version: 1, roles: [role], children: [], ended: false)
+            let rights: RightsChanged = RightsChanged(
+                personID: person, version: 1, roles: [role], children: [], ended: false)
             let foreign: UUID = try await canteen.database.transaction { tx in
                 try Directory.apply([Told(rights)], in: tx)
                 return try RegisterTill(school: .v7(), name: "Чужая").run(in: tx, outbox: canteen.outbox).tillID
