@@ -15,6 +15,8 @@ struct SubgroupStep: Encodable, Sendable {
         guard let school = placed.first?.schoolID else { return nil }
         let pupil: UUID? = placed.count == 1 ? placed[0].personID : nil
         address = Routes.address("/journal/schools/{school}/placement", school, query: ["pupil": pupil])
-        fragment = pupil.map { Routes.address("/journal/schools/{school}/placement/part", school, query: ["pupil": $0]) }
+        fragment = pupil.map {
+            Routes.address("/journal/schools/{school}/placement/part", school, query: ["pupil": $0])
+        }
     }
 }

@@ -90,8 +90,12 @@ extension GroupsPage {
             part("clubs", visit.tr("Clubs and courses"), [.club, .course, .supplementary]),
         ].compactMap(\.self)
         isEmpty = parts.isEmpty
-        newYears = read.turned.filter(read.managed.contains).map { Routes.address("/journal/schools/{school}/new-year", $0) }
-        emptySubgroups = read.unplaced.compactMap { EmptySubgroups($1, of: $0, mayManage: true, offersGroups: false, visit) }
+        newYears = read.turned.filter(read.managed.contains).map {
+            Routes.address("/journal/schools/{school}/new-year", $0)
+        }
+        emptySubgroups = read.unplaced.compactMap {
+            EmptySubgroups($1, of: $0, mayManage: true, offersGroups: false, visit)
+        }
         foundings = read.schools.filter { read.managed.contains($0.id) }.map { school in
             let inputs = GroupInputs.founding
             let form = sent.ifSent(school.id == sentTo)

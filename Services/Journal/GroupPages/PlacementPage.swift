@@ -23,21 +23,29 @@ struct PlacementPage: Page {
         let only: UUID? = visit.query(Self.pupil)
         let form: FormRenderer = try await FormRenderer(for: visit, errors: nil)
         let (unplaced, mayManage) = try await database.read { tx in
-            let unplaced = try UnplacedPupils(SchoolTimetable.of(school: school, in: tx), only: only, today: visit.today, in: tx)
-            return (unplaced, try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == school })
+            let unplaced = try UnplacedPupils(
+                SchoolTimetable.of(school: school, in: tx), only: only, today: visit.today, in: tx)
+            return (
+                unplaced, try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == school }
+            )
         }
         title = visit.tr("Pupils without a subgroup")
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         empty = only == nil ? EmptySubgroups(unplaced, of: school, mayManage: mayManage, visit) : nil
         // An empty division is filled as a whole, so its class is not listed pupil by pupil.
-        let listed: [UnplacedPupils.Division] = only == nil ? unplaced.lacking.filter { !$0.isEmpty } : unplaced.divisions
+        let listed: [UnplacedPupils.Division] =
+            only == nil ? unplaced.lacking.filter { !$0.isEmpty } : unplaced.divisions
         var known: Set<UUID> = []
         let asked: [ChildRecord] = listed.flatMap(\.pupils).filter { known.insert($0.id).inserted }
         pupils = asked.map { GroupChoice($0, unplaced, isOpen: $0.id == asked.first?.id, form) }
         let state: StateBlock =
             only == nil
-            ? .empty(visit.tr("Everybody has his subgroups"), visit.tr("A newcomer appears here on his first day in the class."))
-            : .empty(visit.tr("There is no subgroup to choose"), visit.tr("A newcomer appears here on his first day in the class."))
+            ? .empty(
+                visit.tr("Everybody has his subgroups"),
+                visit.tr("A newcomer appears here on his first day in the class."))
+            : .empty(
+                visit.tr("There is no subgroup to choose"),
+                visit.tr("A newcomer appears here on his first day in the class."))
         nobody = asked.isEmpty && empty == nil ? state : nil
     }
 }
@@ -67,7 +75,8 @@ struct GroupChoice: Encodable, Sendable {
             }
             return form.field(
                 Self.group.row("\(index)"), among: groups,
-                blank: division.isCompulsory ? visit.tr("choose") : visit.tr("does not take it"), label: division.subject,
+                blank: division.isCompulsory ? visit.tr("choose") : visit.tr("does not take it"),
+                label: division.subject,
                 id: "group-\(pupil.id.text)-\(index)")
         }
         self.isOpen = isOpen

@@ -47,9 +47,12 @@ struct SubstitutionForms {
         let school: UUID = try visit.uuid("school")
         let id: UUID = try visit.uuid("absence")
         let reason: AbsentTeacher.Reason? = try await visit.formReader().read(Self.absence.reason)
-        let isFound: Bool = try await database.transaction { try AbsentTeacher.explain(id, school: school, by: reason, in: $0) }
+        let isFound: Bool = try await database.transaction {
+            try AbsentTeacher.explain(id, school: school, by: reason, in: $0)
+        }
         guard isFound else { throw Problem.notFound }
-        return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
+        return .seeOther(
+            Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
     }
 
     /// Saves the decision about each lesson of an absent teacher.
@@ -94,7 +97,8 @@ struct SubstitutionForms {
                 throw FieldErrors([fields[lesson] ?? "": visit.tr("There are marks in this lesson: it has been held.")])
             }
         }
-        return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
+        return .seeOther(
+            Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
     }
 
     private static func changes(

@@ -99,7 +99,8 @@ struct SubstitutionHours: Sendable, Equatable {
         if !others.isEmpty {
             lessons.append(Lesson(change: change, groups: groups, absent: absent, substitutes: others, isHeld: isFact))
         }
-        let hours: WritableKeyPath<Given, Int> = !isFact ? \.assigned : change.joined == nil ? \.substituted : \.together
+        let hours: WritableKeyPath<Given, Int> =
+            !isFact ? \.assigned : change.joined == nil ? \.substituted : \.together
         for teacher in others { given[teacher, default: Given()][keyPath: hours] += 1 }
         let outcome: WritableKeyPath<Missed, Int> =
             switch change.kind {

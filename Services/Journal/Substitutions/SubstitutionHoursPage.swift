@@ -80,10 +80,12 @@ struct SubstitutionHoursPage: Page {
         back = Routes.address(
             "/journal/schools/{school}/substitutions", school, query: ["day": visit.query(SubstitutionMonth.month) ?? visit.today])
         sheet = Routes.address("/journal/schools/{school}/substitution-hours.xlsx", school, query: ["month": first])
-        register = Routes.address("/journal/schools/{school}/substitution-register.pdf", school, query: ["month": first])
+        register = Routes.address(
+            "/journal/schools/{school}/substitution-register.pdf", school, query: ["month": first])
         unrecorded = month.hours.lessons.filter { !$0.isHeld && $0.change.held.day < visit.today }.map { lesson in
             let facts: [String] = [
-                visit.format.date(lesson.change.held.day), month.names(ofGroups: lesson.groups), lesson.change.now.subject,
+                visit.format.date(lesson.change.held.day), month.names(ofGroups: lesson.groups),
+                lesson.change.now.subject,
                 month.names(of: lesson.substitutes),
             ]
             return facts.joined(separator: " · ")

@@ -34,9 +34,11 @@ struct SubstitutionMonth: Sendable {
         let all: [LessonChange] = try LessonChange.of(school: school, from: first, to: next - 1, in: transaction)
             .filter { (first..<next).contains($0.home?.day ?? $0.held.day) }
         let days: [Day] = all.map(\.held.day) + [first, next - 1]
-        absences = try AbsentTeacher.of(school: school, from: days.min() ?? first, to: days.max() ?? next, in: transaction)
+        absences = try AbsentTeacher.of(
+            school: school, from: days.min() ?? first, to: days.max() ?? next, in: transaction)
         let asked: [UUID] = all.map(\.heldID) + all.compactMap(\.joined)
-        let recorded: Set<UUID> = Set(try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
+        let recorded: Set<UUID> = Set(
+            try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
         hours = SubstitutionHours(Self.withoutAbsentSubstitutes(all, absences, recorded: recorded)) { change in
             let isRecorded: Bool = recorded.contains(change.heldID) || change.joined.map(recorded.contains) == true
             return Self.hasBegun(change, planner.timetable, visit) && (change.isCancelled || isRecorded)
@@ -56,7 +58,9 @@ struct SubstitutionMonth: Sendable {
     private static func hasBegun(_ change: LessonChange, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
         let place: LessonChange.Place = change.held
         guard place.day == visit.today else { return place.day < visit.today }
-        let bell = timetable.classes(of: change.group).first.flatMap { timetable.bell(place.number, of: $0, on: place.day) }
+        let bell = timetable.classes(of: change.group).first.flatMap {
+            timetable.bell(place.number, of: $0, on: place.day)
+        }
         return visit.zone.date(place.day, bell?.starts ?? .midnight) <= visit.now
     }
 
@@ -111,7 +115,8 @@ struct SubstitutionMonth: Sendable {
             Spreadsheet(name: visit.tr("Taught for others"), heading: heading, facts: facts, table: register.hours),
             Spreadsheet(name: visit.tr("Did not come"), heading: heading, facts: facts, table: missed),
             Spreadsheet(
-                name: visit.tr("Lessons substituted"), heading: visit.tr("Register of substituted lessons"), facts: facts,
+                name: visit.tr("Lessons substituted"), heading: visit.tr("Register of substituted lessons"),
+                facts: facts,
                 table: register.lessons(areHeld: true)),
             Spreadsheet(
                 name: visit.tr("Assigned, not held"), heading: visit.tr("Assigned, not held"), facts: facts,

@@ -22,10 +22,13 @@ struct SubstitutionRegister {
     private func paper(school: String) -> Paper {
         let held: DataTable = lessons(areHeld: true)
         let assigned: DataTable = lessons(areHeld: false)
-        var blocks: [Paper.Block] = [held.rows.isEmpty ? .text(visit.tr("No substitution has been held yet.")) : .table(held)]
+        var blocks: [Paper.Block] = [
+            held.rows.isEmpty ? .text(visit.tr("No substitution has been held yet.")) : .table(held)
+        ]
         if !month.given.isEmpty { blocks += [.heading(visit.tr("Hours of substitution")), .table(hours)] }
         if !assigned.rows.isEmpty { blocks += [.heading(visit.tr("Assigned, not held")), .table(assigned)] }
-        blocks.append(.text(visit.tr("A substitution is held once its lesson has begun and is recorded in the gradebook.")))
+        blocks.append(
+            .text(visit.tr("A substitution is held once its lesson has begun and is recorded in the gradebook.")))
         let signatures: [Paper.Signature] = [.init(visit.tr("Deputy head")), .init(visit.tr("Director"))]
         return Paper(
             title: visit.tr("Register of substituted lessons"), school: school,
@@ -36,13 +39,15 @@ struct SubstitutionRegister {
     /// Each substitute's hours: the held ones, and apart from them those that are only assigned.
     var hours: DataTable {
         let titles: [String] = [
-            visit.tr("Substitutions"), visit.tr("Groups together"), visit.tr("Hours held"), visit.tr("Assigned, not held"),
+            visit.tr("Substitutions"), visit.tr("Groups together"), visit.tr("Hours held"),
+            visit.tr("Assigned, not held"),
         ]
         return DataTable(
             columns: [TableColumn(visit.tr("Teacher"), width: 30)] + titles.map { TableColumn($0, .figure, width: 14) },
             rows: month.given.map { name, hours in
                 TableRow([
-                    .text(name), .number(hours.substituted), .number(hours.together), .number(hours.all), .number(hours.assigned),
+                    .text(name), .number(hours.substituted), .number(hours.together), .number(hours.all),
+                    .number(hours.assigned),
                 ])
             })
     }
@@ -50,7 +55,8 @@ struct SubstitutionRegister {
     /// The held lessons with room for the substitute's signature, or the others with why they do not count.
     func lessons(areHeld: Bool) -> DataTable {
         let titles: [String] = [
-            visit.tr("Class"), visit.tr("Subject"), visit.tr("Who does not come"), visit.tr("Reason"), visit.tr("Who substitutes"),
+            visit.tr("Class"), visit.tr("Subject"), visit.tr("Who does not come"), visit.tr("Reason"),
+            visit.tr("Who substitutes"),
             areHeld ? visit.tr("Signature") : visit.tr("State of the lesson"),
         ]
         let columns: [TableColumn] =
@@ -62,9 +68,11 @@ struct SubstitutionRegister {
     private func row(_ lesson: SubstitutionHours.Lesson) -> TableRow {
         let change: LessonChange = lesson.change
         let replaced: String? = change.was.flatMap { $0.subject == change.now.subject ? nil : $0.subject }
-        let subject: String = replaced.map { visit.tr("%@ instead of «%@»", change.now.subject, $0) } ?? change.now.subject
+        let subject: String =
+            replaced.map { visit.tr("%@ instead of «%@»", change.now.subject, $0) } ?? change.now.subject
         let together: String = change.joined == nil ? "" : " (\(visit.tr("groups together")))"
-        let state: String = change.held.day < visit.today ? visit.tr("not recorded in the gradebook") : visit.tr("assigned")
+        let state: String =
+            change.held.day < visit.today ? visit.tr("not recorded in the gradebook") : visit.tr("assigned")
         return TableRow([
             .day(change.held.day), .number(change.held.number), .text(month.names(ofGroups: lesson.groups) + together),
             .text(subject), .text(month.names(of: lesson.absent)), .text(reason(lesson)),

@@ -39,7 +39,10 @@ package enum SubstitutionRoutes {
         book.form(absence + "/return", .manageTimetable, about: school, inputs: SubstitutionForms.firstDayBack, again: absenceAgain) {
             try await forms.comeBack($0)
         }
-        book.form(absence + "/reason", .manageTimetable, about: school, inputs: SubstitutionForms.absence.reason, again: absenceAgain) {
+        book.form(
+            absence + "/reason", .manageTimetable, about: school, inputs: SubstitutionForms.absence.reason,
+            again: absenceAgain
+        ) {
             try await forms.explain($0)
         }
         book.file(

@@ -26,7 +26,9 @@ package struct EmptySubgroups: Encodable, Sendable, Equatable {
         guard !empty.isEmpty else { return nil }
         let count: Int = Set(empty.flatMap { $0.groups.map(\.id) }).count
         words = visit.trn(count, "%d subgroup has no pupils", "%d subgroups have no pupils")
-        let named: [String] = empty.prefix(Self.maximumNamed).map { "\($0.pupils.first?.className?.text ?? "") \($0.subject)" }
+        let named: [String] = empty.prefix(Self.maximumNamed).map {
+            "\($0.pupils.first?.className?.text ?? "") \($0.subject)"
+        }
         which = (named + (empty.count > named.count ? ["…"] : [])).joined(separator: ", ")
         let mayDeal: Bool = mayManage && empty.contains(where: \.isCompulsory)
         deal = mayDeal ? Routes.address("/journal/schools/{school}/placement/even", school) : nil

@@ -38,7 +38,9 @@ package struct UnplacedPupils: Sendable {
             .filter { $0.kind == .subgroup }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }
         memberships = try GroupPeople.learners(of: groups.map(\.id), in: tx)
         var own: [UUID: Set<UUID>] = [:]
-        for stay in memberships where day <= (stay.until ?? day) { own[stay.personID, default: []].insert(stay.groupID) }
+        for stay in memberships where day <= (stay.until ?? day) {
+            own[stay.personID, default: []].insert(stay.groupID)
+        }
         let pupils: [ChildRecord] = try groups.isEmpty ? [] : Directory.pupils(ofSchool: timetable.school, in: tx)
         var divisions: [Division] = []
         for (home, classmates) in Dictionary(grouping: pupils, by: \.classID) {
@@ -48,7 +50,8 @@ package struct UnplacedPupils: Sendable {
                 let ids: [UUID] = groups.map(\.id)
                 let outside: [ChildRecord] = classmates.filter { own[$0.id]?.isDisjoint(with: ids) ?? true }
                 let free: [ChildRecord] = outside.filter { pupil in
-                    (only ?? pupil.id) == pupil.id && ids.contains { hours.isFree(for: $0, beside: own[pupil.id] ?? []) }
+                    (only ?? pupil.id) == pupil.id
+                        && ids.contains { hours.isFree(for: $0, beside: own[pupil.id] ?? []) }
                 }
                 guard !free.isEmpty else { continue }
                 divisions.append(
@@ -68,7 +71,8 @@ package struct UnplacedPupils: Sendable {
 
     private static func precedes(_ one: Division, _ other: Division) -> Bool {
         guard one.classID != other.classID else { return one.subject < other.subject }
-        guard let first = one.pupils.first?.className, let second = other.pupils.first?.className, first != second else {
+        guard let first = one.pupils.first?.className, let second = other.pupils.first?.className, first != second
+        else {
             return one.classID < other.classID
         }
         return first < second
@@ -85,7 +89,8 @@ package struct UnplacedPupils: Sendable {
 
     /// The address of the page on which they are placed.
     package static func address(_ school: UUID, pupil: UUID? = nil, isSaved: Bool = false) -> String {
-        Routes.address("/journal/schools/{school}/placement", school, query: ["pupil": pupil, "saved": isSaved ? 1 : nil])
+        Routes.address(
+            "/journal/schools/{school}/placement", school, query: ["pupil": pupil, "saved": isSaved ? 1 : nil])
     }
 
     /// Fills the compulsory divisions that are empty: in equal parts by surname, or by gender where the titles say so.

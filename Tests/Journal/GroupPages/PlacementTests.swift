@@ -37,7 +37,8 @@ import Web
         }
     }
 
-    @Test("LS-3: who is in no subgroup waits for a decision, lacks a mark at closing and is no «отличник»") func lacking() async throws {
+    @Test("LS-3: who is in no subgroup waits for a decision, lacks a mark at closing and is no «отличник»")
+    func lacking() async throws {
         try await divided.open()
         try await reported.nameQuarters()
         try await school.database.execute("delete from study_group_member where person_id = \(school.masha)")
@@ -62,7 +63,9 @@ import Web
             #expect(try await teacher.post(root + "/placement" + own, ["group-0": second.text]).status == .notFound)
             #expect(try await head.post(root + "/placement" + own, ["group-0": UUID.v7().text]).status == .seeOther)
             #expect(try await members().isEmpty)
-            for _ in 1...2 { #expect(try await head.post(root + "/placement" + own, ["group-0": second.text]).status == .seeOther) }
+            for _ in 1...2 {
+                #expect(try await head.post(root + "/placement" + own, ["group-0": second.text]).status == .seeOther)
+            }
             let first: UUID = try #require(try await divided.groups()["1 группа"])
             _ = try await head.post(root + "/placement" + own, ["group-0": first.text])
             #expect(try await members() == ["Английский язык, 2 группа"], "the form moves nobody")
@@ -71,7 +74,9 @@ import Web
         }
     }
 
-    @Test("LS-3: one press fills a timetable's empty subgroups without clashes, and leaves electives alone") func even() async throws {
+    @Test("LS-3: one press fills a timetable's empty subgroups without clashes, and leaves electives alone") func even()
+        async throws
+    {
         try await bring(
             """
             7Б,mon,1,Английский язык,S1,1,1 группа
@@ -111,7 +116,10 @@ import Web
 
     @Test(
         "LS-3: a subject is compulsory in several subgroups, unless its name says that it is chosen",
-        arguments: [("История", 2, true), ("История", 1, false), ("Элективный курс «Право»", 2, false), ("Курс по выбору", 3, false)])
+        arguments: [
+            ("История", 2, true), ("История", 1, false), ("Элективный курс «Право»", 2, false),
+            ("Курс по выбору", 3, false),
+        ])
     func compulsory(subject: String, subgroups: Int, isCompulsory: Bool) {
         #expect(CompulsorySubject.isCompulsory(subject, subgroups: subgroups) == isCompulsory)
     }

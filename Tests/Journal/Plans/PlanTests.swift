@@ -77,12 +77,17 @@ import Web
             #expect(try await desk.send("/preview", ["plan": plan, "line": "3"]) == .seeOther)
             let title: String = "Контрольная работа: Тема 4"
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get("/journal/children/\(school.masha.text)/results/control-works").body.contains(title))
+            #expect(
+                try await mother.get("/journal/children/\(school.masha.text)/results/control-works").body.contains(
+                    title))
             #expect(try await desk.browser.get(root + "/control-works").body.contains(title))
             let head = try await school.reader(school.director, client)
-            let file = try await head.bytes("/journal/schools/\(school.school.text)/reports/view.pdf?kind=control-works")
+            let file = try await head.bytes(
+                "/journal/schools/\(school.school.text)/reports/view.pdf?kind=control-works")
             let printed: String = try await PrintedText.pages(of: file).joined()
-            for words in ["График оценочных процедур", "27.11", "запланирована"] { #expect(printed.contains(words), "\(words)") }
+            for words in ["График оценочных процедур", "27.11", "запланирована"] {
+                #expect(printed.contains(words), "\(words)")
+            }
 
             let typed = ["subject": "История", "lesson": "2026-12-04/4", "title": "Смута"]
             #expect(try await desk.browser.post(root + "/control-works", typed).status == .seeOther)

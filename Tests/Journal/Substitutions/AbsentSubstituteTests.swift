@@ -68,16 +68,19 @@ import Web
         }
         try await divided.open()
         let hours: String = "\(root)/substitution-hours.json?month=2026-11-01"
-        let lesson: UUID = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
+        let lesson: UUID = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2)
+            .lessonID
         try await school.serve { [self] client in
             let deputy = try await school.reader(school.director, client)
             for day in ["2026-11-25", "2026-11-27"] {
                 let away = try await absent(divided.ivanova, on: day, deputy)
-                _ = try await deputy.post(away.page, [try #require(away.fields.first): "teacher-\(school.stranger.text)"])
+                _ = try await deputy.post(
+                    away.page, [try #require(away.fields.first): "teacher-\(school.stranger.text)"])
                 #expect(try await deputy.post(away.page + "/reason", ["reason": "sickLeave"]).status == .seeOther)
             }
             let substitute = try await school.reader(school.stranger, client)
-            #expect(try await substitute.post("/journal/lessons/\(lesson.text)", ["topic": "Корень"]).status == .seeOther)
+            #expect(
+                try await substitute.post("/journal/lessons/\(lesson.text)", ["topic": "Корень"]).status == .seeOther)
             let before = try JSONDecoder().decode(Hours.self, from: try await deputy.bytes(hours))
             #expect(before.given == [.init(all: 0, assigned: 2)])
         }

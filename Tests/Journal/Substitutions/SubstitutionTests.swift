@@ -151,7 +151,9 @@ import Web
             let hall = try await deputy.get("\(root)/substitutions?day=2026-11-27").body
             #expect(hall.contains("отменён") && hall.contains("data-print") && !hall.contains("[["))
             let hours = try await deputy.get("\(root)/substitution-hours?month=2026-11-01").body
-            #expect(hours.contains("заменено 0, группы вместе 0, отменён 0, впереди или не записано 3") && !hours.contains("[["))
+            #expect(
+                hours.contains("заменено 0, группы вместе 0, отменён 0, впереди или не записано 3")
+                    && !hours.contains("[["))
             let sheet = try await deputy.bytes("\(root)/substitution-hours.xlsx?month=2026-11-01")
             #expect(sheet.starts(with: Data("PK".utf8)))
             for stranger in [school.mother, school.stranger, school.classTeacher] {

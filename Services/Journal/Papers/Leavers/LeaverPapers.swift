@@ -82,7 +82,8 @@ struct LeaverPapers: Sendable {
             guard !part.isWhole, !own.contains(part.id) else { return true }
             guard let subject = records[part.id]?.subject else { return false }
             let subgroups: Int = records.values.count { $0.kind == .subgroup && $0.subject == subject }
-            return CompulsorySubject.isCompulsory(subject, subgroups: subgroups) && hours.isFree(for: part.id, beside: own)
+            return CompulsorySubject.isCompulsory(subject, subgroups: subgroups)
+                && hours.isFree(for: part.id, beside: own)
         }
         return timetable.subjects(of: home, inYearWith: day)
             + attended.flatMap { timetable.subjects(of: home, part: $0.id, inYearWith: day) }

@@ -141,8 +141,11 @@ struct PeriodStates: Sendable {
                     closed: decisions.closings.first { $0.key == key && takenBack == nil }.map { ($0.by, $0.at) },
                     takenBack: takenBack,
                     openings: decisions.openings.filter { $0.key == key }.map { opening in
-                        Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
-                    }, missing: missing, unplaced: Set(classes.compactMap { books.unplaced[$0.id] }.flatMap { $0.values.joined() }).count,
+                        Opening(
+                            className: classes.first { $0.id == opening.classID }?.name, until: opening.until,
+                            reason: opening.reason)
+                    }, missing: missing,
+                    unplaced: Set(classes.compactMap { books.unplaced[$0.id] }.flatMap { $0.values.joined() }).count,
                     owing: named.sorted {
                         ($1.count, NameOrder($0.teacher?.name)) < ($0.count, NameOrder($1.teacher?.name))
                     },

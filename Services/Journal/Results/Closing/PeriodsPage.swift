@@ -151,8 +151,11 @@ extension PeriodsPage {
                 ? Confirmation(
                     id: "close-\(parallel.grade)", button: visit.tr("Close"), heading: "\(name), \(parallel.title)",
                     sentence: [
-                        early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }, unplaced.map { $0 + "." },
-                        visit.tr("Teachers will change nothing there any more; you can correct, and open it again with a reason."),
+                        early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." },
+                        unplaced.map { $0 + "." },
+                        visit.tr(
+                            "Teachers will change nothing there any more; you can correct, and open it again with a reason."
+                        ),
                     ].compactMap(\.self).joined(separator: " "),
                     action: Routes.address("/journal/schools/{school}/closings", school, query: query),
                     decision: visit.tr("Close the period")) : nil,

@@ -94,7 +94,8 @@ extension ClassControlWorksPage {
         works = read.works.filter { (read.period.starts...read.period.ends).contains($0.day) }.map { work in
             let origin: String? = work.isOfLessonPlan ? visit.tr("by the lesson plan") : work.by
             let state: String? = work.isUnrecorded(on: visit.today) ? visit.tr("the test is not recorded") : nil
-            let note = [read.group(of: work.key), origin, work.reason, state].compactMap(\.self).joined(separator: " · ")
+            let note = [read.group(of: work.key), origin, work.reason, state].compactMap(\.self).joined(
+                separator: " · ")
             let isOwn =
                 work.by != nil && work.day >= visit.today && read.own.contains(work.subject) && work.key.groupID == read.learners.part
             return Work(

@@ -31,7 +31,8 @@ extension ControlWork {
             guard let course = year.course(of: book) else { continue }
             for line in lines[course.use.plan] ?? [] {
                 guard let lesson = course.lesson(of: line.number), year.isOwn(lesson, of: book) else { continue }
-                let key: LessonKey = LessonKey(classID: book.classID, day: lesson.day, number: lesson.number, groupID: book.groupID)
+                let key: LessonKey = LessonKey(
+                    classID: book.classID, day: lesson.day, number: lesson.number, groupID: book.groupID)
                 works[id(key)] = ControlWork(
                     key: key, subject: book.subject, title: line.title, reason: nil, by: nil, isOfLessonPlan: true)
             }
@@ -45,7 +46,9 @@ extension ControlWork {
     static func unreplaced(_ planned: [ControlWork], by stored: [ControlWork]) -> [ControlWork] {
         var byClass: [UUID: [ControlWork]] = Dictionary(grouping: planned, by: \.key.classID)
         for work in stored.sorted(by: { ($0.day, $0.key.number) < ($1.day, $1.key.number) }) {
-            let near: [ControlWork] = (byClass[work.key.classID] ?? []).filter { $0.isReplaced(by: work.key, work.subject) }
+            let near: [ControlWork] = (byClass[work.key.classID] ?? []).filter {
+                $0.isReplaced(by: work.key, work.subject)
+            }
             func distance(_ other: ControlWork) -> (Int, Int) {
                 (abs(other.day.days(until: work.day)), abs(other.key.number - work.key.number))
             }

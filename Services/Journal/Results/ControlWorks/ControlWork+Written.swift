@@ -12,24 +12,29 @@ extension ControlWork {
     ///
     /// These are the typed ones, those written without being announced, and those of the gradebooks' lesson plans.
     static func of(
-        _ schoolClass: UUID, _ timetable: SchoolTimetable, from: Day, to: Day, today: Day, in transaction: borrowing Transaction
+        _ schoolClass: UUID, _ timetable: SchoolTimetable, from: Day, to: Day, today: Day,
+        in transaction: borrowing Transaction
     ) throws -> [ControlWork] {
         try of([schoolClass], timetable, from: from, to: to, today: today, in: transaction)[schoolClass] ?? []
     }
 
     /// The same by class, with the same few statements however many classes there are.
     static func of(
-        _ classes: [UUID], _ timetable: SchoolTimetable, from: Day, to: Day, today: Day, in transaction: borrowing Transaction
+        _ classes: [UUID], _ timetable: SchoolTimetable, from: Day, to: Day, today: Day,
+        in transaction: borrowing Transaction
     ) throws -> [UUID: [ControlWork]] {
         // A lesson that classes share stands in the journal of the first.
         let shared: [UUID] = classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first }
         let journals: [UUID] = Set(classes + shared).sorted()
         let stored: [ControlWork] = try stored(in: journals, from: from - leeway, to: to + leeway, in: transaction)
         let middle: Day = from + from.days(until: to) / 2
-        let planned: [ControlWork] = try ofLessonPlans(in: journals, timetable, with: middle, today: today, in: transaction)
+        let planned: [ControlWork] = try ofLessonPlans(
+            in: journals, timetable, with: middle, today: today, in: transaction)
         let all: [ControlWork] = (stored + unreplaced(planned, by: stored)).filter { from <= $0.day && $0.day <= to }
         var byClass: [UUID: [ControlWork]] = [:]
-        for work in all.sorted(by: { ($0.day, $0.key.number, $0.subject, $0.id) < ($1.day, $1.key.number, $1.subject, $1.id) }) {
+        for work in all.sorted(by: {
+            ($0.day, $0.key.number, $0.subject, $0.id) < ($1.day, $1.key.number, $1.subject, $1.id)
+        }) {
             for home in work.key.groupID.flatMap(timetable.part)?.classIDs ?? [work.key.classID] {
                 byClass[home, default: []].append(work)
             }
@@ -38,7 +43,9 @@ extension ControlWork {
     }
 
     /// Reads the works that teachers have typed or have written in lessons.
-    private static func stored(in journals: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
+    private static func stored(in journals: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws
+        -> [ControlWork]
+    {
         let rows: [ControlWork] = try transaction.records(
             """
             select class_id, group_id, day, number, subject, title, reason, planned_by_name, false as is_recorded

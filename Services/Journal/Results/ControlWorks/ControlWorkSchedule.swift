@@ -11,7 +11,9 @@ package struct ControlWorkSchedule: SchoolReport {
     package static let isKept: Bool = false
 
     package static func title(_ visit: Visit) -> String { visit.tr("Schedule of assessments") }
-    package static func purpose(_ visit: Visit) -> String { visit.tr("The days of tests and exams, by class and subject") }
+    package static func purpose(_ visit: Visit) -> String {
+        visit.tr("The days of tests and exams, by class and subject")
+    }
 
     private let scope: ReportScope
     private let visit: Visit
@@ -19,7 +21,8 @@ package struct ControlWorkSchedule: SchoolReport {
 
     package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let works: [UUID: [ControlWork]] = try ControlWork.of(
-            scope.classes.map(\.id), scope.timetable, from: scope.days.firstDay, to: scope.days.lastDay, today: scope.today, in: tx)
+            scope.classes.map(\.id), scope.timetable, from: scope.days.firstDay, to: scope.days.lastDay,
+            today: scope.today, in: tx)
         let schedule: ControlWorkSchedule = ControlWorkSchedule(scope: scope, visit: visit, works: works)
         let isClass: Bool = scope.level.kind == .schoolClass
         var parts: [ReportPart] = isClass ? [] : [ReportPart(tables: [schedule.byClass], notes: [schedule.note])]
@@ -34,7 +37,9 @@ package struct ControlWorkSchedule: SchoolReport {
     }
 
     private var note: String {
-        visit.tr("Tests come from lesson plans and from what teachers have announced. A test is held once it stands in the gradebook.")
+        visit.tr(
+            "Tests come from lesson plans and from what teachers have announced. A test is held once it stands in the gradebook."
+        )
     }
 
     private var countColumns: [TableColumn] {
@@ -62,14 +67,17 @@ package struct ControlWorkSchedule: SchoolReport {
     private var byClass: ReportTable {
         ReportTable(
             visit.tr("Class by class"), columns: [TableColumn(visit.tr("Class"))] + countColumns,
-            rows: ClassRows(scope, visit).rows(of: Self.self) { row in counts(row.classes.flatMap { works[$0.id] ?? [] }) })
+            rows: ClassRows(scope, visit).rows(of: Self.self) { row in
+                counts(row.classes.flatMap { works[$0.id] ?? [] })
+            })
     }
 
     /// Subjects by months, with the days of the works in the cells.
     private func byMonth(_ one: ReportClass) -> ReportTable {
         let months: [Day] = (scope.days.firstDay...max(scope.days.firstDay, scope.days.lastDay))
             .filter { $0.day == 1 || $0 == scope.days.firstDay }
-        let rows: [ReportRow] = Dictionary(grouping: works[one.id] ?? [], by: subject).sorted { $0.key < $1.key }.map { name, own in
+        let rows: [ReportRow] = Dictionary(grouping: works[one.id] ?? [], by: subject).sorted { $0.key < $1.key }.map {
+            name, own in
             let days: [ReportCell] = months.map { month in
                 let within: [ControlWork] = own.filter { ($0.day.year, $0.day.month) == (month.year, month.month) }
                 return .text(within.map(\.day.short).joined(separator: ", "))
@@ -86,7 +94,9 @@ package struct ControlWorkSchedule: SchoolReport {
             TableColumn(visit.tr("What it is about")), TableColumn(visit.tr("State of the test")),
         ]
         let rows: [ReportRow] = (works[one.id] ?? []).map { work in
-            let unheld: String = work.isUnrecorded(on: scope.today) ? visit.tr("the test is not recorded") : visit.tr("the test is planned")
+            let unheld: String =
+                work.isUnrecorded(on: scope.today)
+                ? visit.tr("the test is not recorded") : visit.tr("the test is planned")
             return ReportRow([
                 .day(work.day), .number(work.key.number), .text(subject(of: work)), .text(work.title),
                 .text(isHeld(work) ? visit.tr("the test is held") : unheld),

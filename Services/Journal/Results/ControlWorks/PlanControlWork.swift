@@ -53,9 +53,13 @@ struct ControlWorkPlan: Sendable {
         self.subject = chosen
         today = visit.today
         let year = periods.year(of: period)
-        works = try ControlWork.of(schoolClass, plan.timetable, from: year.starts, to: year.ends, today: visit.today, in: tx)
-            // What other groups of his subject write is not his.
-            .filter { work in part == nil || work.key.groupID == nil || work.key.groupID == part || !own.contains(work.subject) }
+        works = try ControlWork.of(
+            schoolClass, plan.timetable, from: year.starts, to: year.ends, today: visit.today, in: tx
+        )
+        // What other groups of his subject write is not his.
+        .filter { work in
+            part == nil || work.key.groupID == nil || work.key.groupID == part || !own.contains(work.subject)
+        }
         let days = max(visit.today, period.starts)
         open =
             days > period.ends

@@ -79,7 +79,8 @@ struct MissingResults: Sendable {
                 guard !groups.contains(nil) else { continue }
                 let ids: [UUID] = groups.compactMap(\.self)
                 let members: Set<UUID> = unset.filter { !subgroups.of($0, on: day).isDisjoint(with: ids) }
-                let groupless: Set<UUID> = subgroups.owing(subject, in: ids, among: unset.subtracting(members), on: day, one.plan)
+                let groupless: Set<UUID> = subgroups.owing(
+                    subject, in: ids, among: unset.subtracting(members), on: day, one.plan)
                 missing.lacking[subject] = members.union(groupless)
                 missing.groupless[subject] = groupless
                 missing.unplaced[subject] = groupless.filter { subgroups.of($0, from: day).isDisjoint(with: ids) }
@@ -110,7 +111,9 @@ struct MissingResults: Sendable {
         }
 
         /// Returns those of the pupils outside a subject's groups who have to learn it all the same.
-        func owing(_ subject: String, in groups: [UUID], among pupils: Set<UUID>, on day: Day, _ plan: ClassPlan) -> Set<UUID> {
+        func owing(_ subject: String, in groups: [UUID], among pupils: Set<UUID>, on day: Day, _ plan: ClassPlan)
+            -> Set<UUID>
+        {
             let own: [UUID] = groups.filter(dividing.contains)
             guard !pupils.isEmpty, CompulsorySubject.isCompulsory(subject, subgroups: own.count) else { return [] }
             let hours: SubgroupHours = SubgroupHours(plan.timetable, from: day)

@@ -29,7 +29,10 @@ struct AbsentTeacher: Sendable, Equatable {
 
     private static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
         try transaction.records(
-            "select id, person_id, from_on, until_on, reason from absent_teacher where \(condition) order by from_on, id"
+            """
+            select id, person_id, from_on, until_on, reason from absent_teacher
+            where \(condition) order by from_on, id
+            """
         ) { row in
             try AbsentTeacher(
                 id: row["id"], person: row["person_id"], from: row["from_on"], until: row["until_on"],
@@ -46,7 +49,9 @@ struct AbsentTeacher: Sendable, Equatable {
     }
 
     /// Stores an absence's reason; returns false if the school has no such absence.
-    static func explain(_ id: UUID, school: UUID, by reason: Reason?, in transaction: borrowing Transaction) throws -> Bool {
+    static func explain(_ id: UUID, school: UUID, by reason: Reason?, in transaction: borrowing Transaction) throws
+        -> Bool
+    {
         try transaction.execute(
             "update absent_teacher set reason = \(reason?.rawValue) where id = \(id) and school_id = \(school)") > 0
     }

@@ -89,7 +89,8 @@ package enum ClassTeacherReport: SchoolReport {
                 isFolded: true, visit)
         }
         return ReportPart(
-            figures: figures(shown, of: [one], read, visit), tables: named + [incomplete, bySubject(of: [one], read, visit)] + moved,
+            figures: figures(shown, of: [one], read, visit),
+            tables: named + [incomplete, bySubject(of: [one], read, visit)] + moved,
             notes: notes(visit))
     }
 

@@ -46,7 +46,8 @@ struct PeriodResults: Sendable {
                 let standing: PupilStanding? = PupilStanding(Array(own.values))
                 return Pupil(
                     id: id, classID: one.id, values: own, behaviour: behaviour, lacking: lacking,
-                    standing: lacking.isEmpty || standing == .failing ? standing : nil, lowest: Figures.lowest(of: own.values))
+                    standing: lacking.isEmpty || standing == .failing ? standing : nil,
+                    lowest: Figures.lowest(of: own.values))
             }
         }
         self.byClass = byClass
