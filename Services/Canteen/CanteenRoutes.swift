@@ -89,6 +89,9 @@ struct CanteenRoutes {
         let ofSchool = RouteSubject.school(parameter: "school")
         book.page("/canteen/schools/{school}/today", .seeSchoolToday, about: ofSchool) { try await SchoolMealsPage(for: $0, database) }
         book.page("/canteen/schools/{school}/today/line", .seeSchoolToday, about: ofSchool) { try await SchoolMealsLine(for: $0, database) }
+        book.page("/canteen/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
+            try await CanteenNeeds.page(for: $0, database)
+        }
         TillsForm(database: database, outbox: outbox).add(to: &book)
         KitchenRoutes(database: database, outbox: outbox).add(to: &book)
         OfflineRoutes(database: database, outbox: outbox).add(to: &book)

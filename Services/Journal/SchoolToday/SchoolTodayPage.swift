@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -32,6 +33,8 @@ struct SchoolTodayPage: Page {
     /// The address of Identity's fragment with warnings on two-factor sign-in and changed bank details.
     /// Nil unless the user administers the school.
     let warnings: String?
+    /// The school's identifier, where the reader sees the list of what it still needs.
+    let needs: UUID?
     let decisions: [HeadDecision]
     let otherDecisions: Part
     let presence: SchoolPresence?
@@ -64,6 +67,7 @@ extension SchoolTodayPage {
         let teachers: [UUID: PersonRecord]
         let rules: AssessmentRules
         let administers: Bool
+        let seesNeeds: Bool
         let unplaced: UnplacedPupils
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -76,7 +80,10 @@ extension SchoolTodayPage {
             self.timetable = timetable
             self.classes = classes
             schools = try Directory.schools(of: visit.viewer, .seeSchoolToday, in: tx)
-            administers = try Directory.schools(of: visit.viewer, .administer, in: tx).contains { $0.id == school }
+            let roles: [RoleHeld] = try Directory.roles(of: visit.viewer.personID, in: tx)
+                .filter { $0.schoolID == school && $0.classID == nil }
+            administers = roles.contains { Permission.administer.roles[$0.role] != nil }
+            seesNeeds = roles.contains { Permission.seeSchoolNeeds.roles[$0.role] != nil }
             today = days[0]
             cover = DayCover(days[0], absences)
             nextCover = days.dropFirst().last.map { DayCover($0, absences) }
@@ -103,6 +110,7 @@ extension SchoolTodayPage {
         schools = links.count < 2 ? nil : LinkRow(visit.tr("Schools"), links)
         search = SchoolSearchForm(id)
         warnings = read.administers ? Routes.address("/identity/schools/{school}/warnings", id) : nil
+        needs = read.seesNeeds ? id : nil
         decisions = [
             HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit),
             HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),

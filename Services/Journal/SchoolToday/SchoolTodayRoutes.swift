@@ -19,6 +19,9 @@ package enum SchoolTodayRoutes {
             return .seeOther(SchoolTodayPage.address(first.id))
         }
         book.page("/journal/schools/{school}/today", .seeSchoolToday, about: school) { try await SchoolTodayPage(for: $0, database) }
+        book.page("/journal/schools/{school}/needs", .seeSchoolNeeds, about: school) {
+            try await LessonNeeds.page(for: $0, database)
+        }
         book.page("/journal/schools/{school}/absent", .seeSchoolToday, about: school, inputs: AbsentPupilsPage.grade) {
             try await AbsentPupilsPage(for: $0, database)
         }

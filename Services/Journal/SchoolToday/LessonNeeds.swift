@@ -1,0 +1,95 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Journal's lines of what a school still needs: year, bells, timetable and groups.
+struct LessonNeeds {
+    /// For how many days after a change of year its page is where classes get their week.
+    private static let daysOfNewYear: Int = 60
+
+    private let timetable: SchoolTimetable
+    /// The classes that have pupils.
+    private let classes: [UUID]
+    private let visit: Visit
+
+    private var school: UUID { timetable.school }
+    private var calendar: SchoolCalendar { timetable.calendar }
+
+    /// An organisation that has clubs and no classes gets no lines.
+    static func page(for visit: Visit, _ database: Database) async throws -> SchoolNeeds {
+        try await SchoolNeeds(for: visit, database) { school, tx in
+            let found: ([UUID], Bool)? = try tx.first(
+                """
+                select array(
+                        select distinct placed.class_id from \(Directory.peopleOfSchools) own
+                        join \(Directory.pupilsInClasses) placed using (person_id) where own.school_id = \(school.id)),
+                    exists (select from study_group where school_id = \(school.id) and kind = 'supplementary')
+                """, as: [UUID].self, Bool.self)
+            guard let (classes, hasProgrammes) = found, !classes.isEmpty || !hasProgrammes else { return [] }
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.id, in: tx)
+            let needs: LessonNeeds = LessonNeeds(timetable: timetable, classes: classes, visit: visit)
+            return [
+                (.year, needs.year), (.bells, needs.bells), (.timetable, needs.week),
+                (.groups, try needs.groups(in: tx)),
+            ]
+        }
+    }
+
+    private var year: SchoolNeeds.Gap? {
+        let today: Day = visit.today
+        let present: String = Routes.address("/journal/schools/{school}/school-year", school, query: ["part": "terms"])
+        guard calendar.terms.contains(where: { today <= $0.ends }) else {
+            let isComing: Bool = calendar.terms.isEmpty ? today.month == 6 : (5...10).contains(today.month)
+            let coming: String = Routes.address("/journal/schools/{school}/school-year/next", school)
+            return .init(
+                isComing ? visit.tr("Enter the terms of the new school year.") : visit.tr("Check and save the terms."),
+                at: isComing ? coming : present, needing: .manageTimetable)
+        }
+        // The Mondays that stand for holidays are left to the school: the government moves them in some years.
+        let open: [Day] = PublicHolidays(within: calendar.general, calendar, today: today).days
+        guard let holiday: Day = open.first(where: { $0.isPublicHoliday && $0.weekday < 6 }) else { return nil }
+        return .init(
+            visit.tr("A public holiday stands as a day with lessons: %@.", visit.format.date(holiday)), at: present,
+            needing: .manageTimetable)
+    }
+
+    private var bells: SchoolNeeds.Gap? {
+        guard timetable.ringing.plans.isEmpty else { return nil }
+        return .init(
+            visit.tr("Check and save when lessons begin and end."),
+            at: Routes.address("/journal/schools/{school}/school-year", school, fragment: "bells"),
+            needing: .manageTimetable)
+    }
+
+    /// The classes that have no lessons from today on.
+    private var withoutWeek: [UUID] {
+        let lines: [TimetableLine] = timetable.lines(inYearWith: visit.today)
+        let groups: Set<UUID> = Set(lines.filter { visit.today <= ($0.until ?? visit.today) }.map(\.group))
+        let taught: Set<UUID> = Set(groups.flatMap(timetable.classes(of:)))
+        return classes.filter { !taught.contains($0) }
+    }
+
+    private var week: SchoolNeeds.Gap? {
+        guard !classes.isEmpty else { return .init(visit.tr("After the list of pupils.")) }
+        let count: Int = withoutWeek.count
+        guard count > 0 else { return nil }
+        let missing: String = visit.tr("Classes without a timetable: %@.", count)
+        if let turn: Day = calendar.lastTurn, visit.today <= turn + Self.daysOfNewYear {
+            let newYear: String = Routes.address("/journal/schools/{school}/new-year", school)
+            return .init(missing, at: newYear, needing: .changeYear)
+        }
+        return .init(
+            missing, at: Routes.address("/journal/schools/{school}/timetable-files", school), needing: .manageTimetable)
+    }
+
+    private func groups(in tx: borrowing Transaction) throws -> SchoolNeeds.Gap? {
+        guard withoutWeek.count < classes.count else { return .init(visit.tr("After the timetable.")) }
+        let count: Int = try UnplacedPupils(timetable, today: visit.today, in: tx).count
+        guard count > 0 else { return nil }
+        return .init(
+            visit.tr("Pupils without a subgroup: %@.", count), at: UnplacedPupils.address(school), needing: .keepOrders)
+    }
+}
