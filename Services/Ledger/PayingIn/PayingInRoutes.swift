@@ -20,6 +20,9 @@ struct PayingInRoutes {
         book.page("/ledger/desk/paying-in", .topUpAtDesk, about: .anySchool, inputs: Input.saved) { [database, shops] in
             try await PayingInPage(for: $0, database, shops)
         }
+        book.page("/ledger/schools/{school}/needs", .seeSchoolNeeds, about: school) { [database, shops] in
+            try await PayingInNeeds.page(for: $0, database, shops)
+        }
         book.page(shop, .topUpAtDesk, about: school) { [database, shops] in
             try await ShopPage(for: $0, database, shops)
         }
