@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from conftest import DESK, PASSWORD, Visitor, reloaded, sign_in, submit
+from conftest import DESK, PASSWORD, Visitor, reloaded, submit
 from playwright.sync_api import Page, expect, sync_playwright
 from school import Demo
 
@@ -161,8 +161,8 @@ class Hour:
         self.picture(f"{picture}-done")
 
 
-def register(page: Page, address: str, name: str, enter: Callable[[Page, str, str], None] = sign_in) -> None:
-    """Comes in by an invitation, as everybody does; `enter` signs in with login and password."""
+def register(page: Page, address: str, name: str, second_step: Callable[[Page], None] | None = None) -> None:
+    """Comes in by an invitation, as everybody does; `second_step` sets that up where the school requires it."""
     login = f"{name}-{uuid.uuid4().hex[:4]}"
     page.goto(address)
     for field, text in (("login", login), ("password", PASSWORD), ("repeated", PASSWORD), ("phone", "+7 912 345-67-81"),
@@ -171,8 +171,16 @@ def register(page: Page, address: str, name: str, enter: Callable[[Page, str, st
     for consent in page.locator("input[name$='-consent']").all():
         consent.check()
     page.locator("main button").last.click()
-    page.wait_for_url("**/identity/registration/done*")
-    enter(page, login, PASSWORD)
+    if second_step:
+        second_step(page)
+    page.wait_for_url("**/identity/profile/confirmation*")
+
+
+def need(page: Page, title: str) -> None:
+    """Follows a line of «Что ещё нужно школе» on the curator's first page."""
+    page.goto("/identity/people")
+    with page.expect_navigation():
+        page.locator(".needs-open").get_by_role("link", name=title, exact=True).click()
 
 
 def follow(page: Page, name: str) -> None:
@@ -257,16 +265,14 @@ def main() -> None:
             page.goto(lists)
             hour.bring("Сотрудники.csv", school.staff_list(), "staff")
         with hour.step("terms and bells"):
-            page.goto(lists)
-            follow(page, "Четверти и звонки")
+            need(page, "Учебный год и каникулы")
             school_year(hour)
         with hour.step("timetable"):
-            page.goto(lists)
-            follow(page, "Расписание")
+            need(page, "Расписание")
             timetable(hour, school)
         with hour.step("cards"):
-            page.goto(lists)
-            follow(page, "Карты")
+            need(page, "Карты")
+            follow(page, "Загрузить карты")
             hour.bring("Карты.csv", school.card_list(), "cards")
         with hour.step("the cook is invited"):
             code = invitation(page, COOK)

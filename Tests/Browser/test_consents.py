@@ -97,7 +97,6 @@ def test_consents_are_given_at_registration_counted_at_school_and_taken_back(vis
     fills(page, password=PASSWORD, repeated=PASSWORD)
     submit(page, "Зарегистрироваться")
     expect(page.get_by_role("heading", name="Регистрация успешно завершена")).to_be_visible()
-    sign_in(page, login, PASSWORD)
     page.goto("/identity/profile")
     section = open_part(page, "Согласия и данные")
     expect(section.locator("li", has_text="Обработка персональных данных")).to_contain_text("получено")

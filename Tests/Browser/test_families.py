@@ -60,7 +60,6 @@ def test_another_adult_sees_what_he_was_given_until_it_is_taken_away(visitor, de
         other.get_by_label(label, exact=True).fill(text)
     other.get_by_label("Даю согласие на обработку моих персональных данных").check()
     submit(other, "Зарегистрироваться")
-    sign_in(other, login, PASSWORD)
     other.goto(f"/journal/children/{child.id}/diary")
     finds(other, lambda page: page.locator("section.day"))
     # The topic that was not given is told of, for the child is known; what is not hers to decide is not there at all.

@@ -77,9 +77,8 @@ def test_a_list_of_cards_says_whom_nobody_knows(visitor, tmp_path):
     """Cards come by name and class; whoever is not at the school comes back as a file."""
     file = tmp_path / "Карты.csv"
     file.write_text("ФИО;Класс;Номер карты\nНиктоев Пётр;5А;0009999123\n", encoding="utf-8")
-    page = visitor("curator", size=PHONE).go("/identity/people")
-    page.get_by_role("link", name="Загрузить списки").first.click()
-    page.locator("main").get_by_role("link", name="Карты").click()
+    page = visitor("curator", size=PHONE).go("/access/cards")
+    page.get_by_role("link", name="Загрузить карты").click()
     page.get_by_label("Список карт").set_input_files(file)
     expect(page.get_by_role("heading", name="Что изменит список")).to_be_visible()
     expect(page.get_by_text("нет человека с таким именем")).to_be_visible()

@@ -47,6 +47,7 @@ PAGES = {
     "cashier": ["/", "/canteen/till", "/canteen/till?cash=1", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
     "kitchen": ["/", "/canteen/kitchen", "/canteen/kitchen/portions", "/canteen/kitchen/day", "/canteen/complaints"],
     "guard": ["/", "/access/inside", "/access/schools/{school}/cards", "/access/schools/{school}/cards?class={class}",
+              "/access/schools/{school}/card-row",
               "/access/schools/{school}/temporary-cards", "/access/children/{child}/cards",
               "/access/visitors", "/access/schools/{school}/visitors", "/access/schools/{school}/by-hand?who=ив",
               "/access/schools/{school}/inside?who=ив", "/access/schools/{school}/log", "/access/roll-calls"],

@@ -165,10 +165,9 @@ def test_registration_by_code_with_two_children(visitor, demo):
     for box in page.locator("input[name$='-consent']").all():
         box.check()
     page.locator("main button").last.click()
-    page.wait_for_url("**/identity/registration/done*")
-    sign_in(page, login, "Sirenevyj4Tuman9")
-    page = new.go("/")
-    # Both children are hers as soon as all services know of it.
+    page.wait_for_url("**/identity/profile/confirmation*")
+    # She is signed in. Both children are hers as soon as all services know of it.
+    wait_for(lambda: page.goto("/").status == 200, "the family's home")
     expect(page.locator("main article")).to_have_count(2)
     # ID-14, ID-16: the address is hers once she has pressed the link that came to it.
     link = re.search(r"https://\S+/identity/confirmation/\S+", body(letter_to(demo, f"{login}@example.org"), "plain")).group(0)

@@ -26,7 +26,7 @@ sys.path[:0] = [str(ROOT / "Tests" / "Browser"), str(ROOT / "Tests" / "Operation
 
 import manual  # noqa: E402
 from conftest import DESK, PASSWORD, press, wait_for  # noqa: E402
-from empty_school import Hour, School, follow, register  # noqa: E402
+from empty_school import Hour, School, follow, need, register  # noqa: E402
 from stack.layout import SERVICES  # noqa: E402
 from test_access import code_by_the_clock  # noqa: E402
 
@@ -64,11 +64,14 @@ class Story:
         return self.first.run(f"runuser -u postgres -- psql -XAtq zvonok -c {shlex.quote(question)}").strip()
 
     def sign_in(self, page: Page, login: str, password: str) -> None:
-        """The school requires the second step: the first sign-in sets it up."""
         page.goto("/identity/sign-in")
         page.fill("input[name=login]", login)
         page.fill("input[name=password]", password)
         press(page, "Enter")
+        self.take_second_step(page)
+
+    def take_second_step(self, page: Page) -> None:
+        """The school requires it: registering sets it up."""
         is_first = not self.authenticator
         if is_first:
             self.authenticator = "".join(page.locator(".code-shown").inner_text().split())
@@ -147,7 +150,7 @@ def test_from_bare_debian_to_the_curators_sign_in(story: Story, page: Page) -> N
     moments.append(time.monotonic())
     story.invitation = story.type("zvonok-setup --host").split()[-1]
     moments.append(time.monotonic())
-    register(page, story.invitation, "savina", story.sign_in)
+    register(page, story.invitation, "savina", story.take_second_step)
     moments.append(time.monotonic())
     story.login = story.sql("select name from identity.login")
     assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url
@@ -202,10 +205,9 @@ def test_the_curator_loads_the_roster_and_a_turnstile_reads_a_card(story: Story,
     page.goto("/identity/people")
     follow(page, "Загрузить списки")
     page.wait_for_url("**/lists")
-    lists = page.url
     hour.bring("Контингент.csv", SCHOOL.pupil_list(), "pupils")
-    page.goto(lists)
-    follow(page, "Карты")
+    need(page, "Карты")
+    follow(page, "Загрузить карты")
     hour.bring("Карты.csv", SCHOOL.card_list(), "cards")
     story.gate = json.loads(story.type("access register-device").splitlines()[-1])
     story.pass_the_turnstile()

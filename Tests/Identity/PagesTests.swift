@@ -68,13 +68,10 @@ import Web
                     "code": code, "login": "olga", "password": "gz7mtk4q", "repeated": "gz7mtk4q", "surname": "Ветрова", "given": "Ольга",
                     "phone": "+79161234567", "email": "olga@example.org", "own-consent": words, "child-consent": words,
                 ])
-            #expect(done.status == .seeOther)
-            let success = try await browser.get(done.location ?? "")
-            #expect(success.body.contains("Регистрация успешно завершена"))
-            // ID-14, ID-16: first what is to be confirmed, with every section open.
-            let first = try await story.signIn(browser, "olga")
-            #expect(first.location == "/identity/profile/confirmation?to=/")
-            let own = try await browser.get(first.location ?? "")
+            // ID-14, ID-16: she is signed in, and sees first what is to be confirmed, with every section open.
+            #expect(done.location == "/identity/profile/confirmation?to=/")
+            let own = try await browser.get(done.location ?? "")
+            #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("куратор"))
             for text in ["olga@example.org", "получаса", "Спам", "Дальше"] { #expect(own.body.contains(text), "\(text)") }
             #expect(try await story.signIn(browser, "olga").location == "/")
             let profile = try await browser.get("/identity/profile")

@@ -38,4 +38,26 @@ import Testing
             #expect(try await cook.get(address).status == .notFound)
         }
     }
+
+    @Test("The list of needs names a menu that is missing or has run out, and who writes it") func needs() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            let person: UUID = .v7()
+            let role: RoleHeld = RoleHeld(schoolID: canteen.school, role: .curator)
+            let rights: RightsChanged = RightsChanged(personID: person, version: 1, roles: [role], children: [])
+            try await canteen.database.transaction { tx in
+                try Directory.apply([Told(rights)], in: tx)
+                try tx.execute("delete from menu")
+            }
+            let curator: Browser = try await counter.reader(person)
+            let address: String = "/canteen/schools/\(canteen.school.text)/needs"
+            let empty: String = try await curator.get(address).body
+            #expect(empty.contains("ещё не опубликовано. Кто это делает") && !empty.contains("/canteen/kitchen"))
+            for (day, isDone) in [(canteen.today - 1, false), (canteen.today, true)] {
+                try await canteen.database.execute(
+                    "insert into menu (id, school_id, day) values (\(UUID.v7()), \(canteen.school), \(day))")
+                #expect(try await curator.get(address).body.contains("Нет меню начиная") == !isDone)
+            }
+        }
+    }
 }

@@ -111,7 +111,7 @@ import Testing
             let desk = Browser(await browser.sameClient)
             #expect(try await story.signIn(desk, "kedrova").location?.hasSuffix("/identity/certificates") == true)
             let first = try await desk.get("/identity/profile/confirmation").body
-            #expect(first.contains("оператор системы") && !first.contains("куратор"))
+            #expect(first.contains("администратор сервера") && !first.contains("куратор"))
             let profile = try await desk.get("/identity/profile").body
             #expect(profile.contains("/ledger/certificate-money") && profile.contains("action=\"/identity/profile/name\""))
             for absent in ["/notifier/messages", "/notifier/subscription", "/identity/municipal-staff", "/journal/"] {

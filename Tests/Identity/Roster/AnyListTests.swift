@@ -199,12 +199,13 @@ import Testing
             ("Учитель математики", Role.subjectTeacher), ("Зам. директора по УВР", .deputyHead), ("Заместитель директора", .deputyHead),
             ("Директор", .director),
             ("Педагог-психолог", .psychologist), ("Гл. бухгалтер", .accountant), ("Вахтёр", .gateGuard), ("classTeacher", .classTeacher),
+            ("Буфетчик-кассир", .cashier), ("Уборщик служебных помещений", .employee), ("Дворник", .employee),
         ])
     func posts(_ text: String, _ role: Role) { #expect(RoleTitle.read(text)?.role == role) }
 
     @Test(
         "A post that merely sounds like one of ours opens nothing",
-        arguments: ["Оператор котельной", "Куратор", "Директориум", "Дворник", ""])
+        arguments: ["Оператор котельной", "Куратор", "Директориум", "Буфетчик", ""])
     func foreignPosts(_ text: String) {
         #expect(RoleTitle.read(text) == nil)
     }

@@ -78,7 +78,13 @@ import Testing
             try await appoint(.director)
             _ = try await story.signIn(browser, "vera")
             let root = "/identity/schools/\(try await schoolID().text)"
-            #expect(try await browser.get(root + "/warnings").body.contains(root + "/rules"))
+            // The list of needs asks first, and the warning takes over from it.
+            for (asking, silent) in [("/needs", "/warnings"), ("/warnings", "/needs")] {
+                try await school.database.execute("update contact set email = 'v@example.org', email_confirmed = true")
+                #expect(try await browser.get(root + asking).body.contains(root + "/rules"))
+                #expect(try await !browser.get(root + silent).body.contains(root + "/rules"))
+                _ = try await browser.post(root + "/rules", ["second_factor": "no"])
+            }
             try await school.database.execute("update school set second_factor = true, second_factor_narrow = true")
             for (chosen, isProposed) in [("yes", true), ("whole", false)] {
                 #expect(try await browser.post(root + "/rules", ["second_factor": chosen]).location == root + "/rules?done=yes")
