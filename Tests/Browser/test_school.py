@@ -3,7 +3,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, LISTS, PASSWORD, PHONE, body, give_login, letter_to, mean_it, press, rows, sign_in
+from conftest import DESK, LISTS, PASSWORD, PHONE, body, give_login, letter_to, mean_it, press, rows, sign_in, wait_for
 from playwright.sync_api import expect
 
 

@@ -1,4 +1,4 @@
-// <section data-needs>: puts the lines of all services into one list, and shows it only while one of them is open.
+// <details data-needs>: puts the lines of all services into one list, and shows it only while one of them is open.
 "use strict";
 for (const list of document.querySelectorAll("[data-needs='']")) {
   // A page with several schools runs this once for each.
@@ -24,6 +24,8 @@ for (const list of document.querySelectorAll("[data-needs='']")) {
     list.querySelector("[data-partly]").hidden = places.every((place) => place.firstElementChild);
     // Journal has no lines for an organisation of clubs, which needs none of the others either.
     const isOrganisation = Boolean(list.querySelector("[data-lessons] > ul:not([data-filled])"));
+    // On a phone, a school that is mostly set up keeps its first screen for the day's work.
+    if (list.hidden) list.open = done.length * 4 < lines.length * 3 || matchMedia("(min-width: 48rem)").matches;
     list.hidden = isOrganisation || done.length === lines.length;
   };
   for (const place of places) new MutationObserver(show).observe(place, { attributes: true, childList: true });

@@ -79,8 +79,13 @@ import Testing
             _ = try await story.signIn(browser, "vera")
             let root = "/identity/schools/\(try await schoolID().text)"
             // The list of needs asks first, and the warning takes over from it.
+            try await school.database.execute(
+                """
+                insert into contact (person_id, email, email_confirmed)
+                values (\(try await school.id("S3")), 'vera@example.org', true)
+                on conflict (person_id) do update set email = excluded.email, email_confirmed = true
+                """)
             for (asking, silent) in [("/needs", "/warnings"), ("/warnings", "/needs")] {
-                try await school.database.execute("update contact set email = 'v@example.org', email_confirmed = true")
                 #expect(try await browser.get(root + asking).body.contains(root + "/rules"))
                 #expect(try await !browser.get(root + silent).body.contains(root + "/rules"))
                 _ = try await browser.post(root + "/rules", ["second_factor": "no"])
