@@ -10,6 +10,13 @@ for (const list of document.querySelectorAll("[data-needs='']")) {
     wanted.append(...lines.map((line) => line.cloneNode(true)));
     patch(list.querySelector(selector), wanted);
   };
+  // On a phone, a school that is mostly set up keeps its first screen for the day's work.
+  const wide = matchMedia("(min-width: 48rem)");
+  const fold = () => {
+    const [open, done] = [".needs-open", ".needs-done"].map((part) => list.querySelector(part).children.length);
+    list.open = wide.matches || open >= done;
+  };
+  wide.addEventListener("change", fold);
   const show = () => {
     // The list is drawn once all have answered, so that no line moves away under a finger.
     if (places.some((place) => place.hasAttribute("aria-busy") && !place.firstElementChild)) return;
@@ -24,8 +31,7 @@ for (const list of document.querySelectorAll("[data-needs='']")) {
     list.querySelector("[data-partly]").hidden = places.every((place) => place.firstElementChild);
     // Journal has no lines for an organisation of clubs, which needs none of the others either.
     const isOrganisation = Boolean(list.querySelector("[data-lessons] > ul:not([data-filled])"));
-    // On a phone, a school that is mostly set up keeps its first screen for the day's work.
-    if (list.hidden) list.open = done.length * 4 < lines.length * 3 || matchMedia("(min-width: 48rem)").matches;
+    if (list.hidden) fold();
     list.hidden = isOrganisation || done.length === lines.length;
   };
   for (const place of places) new MutationObserver(show).observe(place, { attributes: true, childList: true });

@@ -204,6 +204,31 @@ import Testing
         }
     }
 
+    @Test("The director's list of needs names a shop that has stopped, and whose work it is") func needs() async throws {
+        try await story { scene in
+            let school: SchoolOfTests = scene.school
+            let head: UUID = .v7()
+            let told: SchoolChanged = SchoolChanged(
+                schoolID: school.school, version: 9, name: "Школа", timeZone: "Europe/Moscow", modules: ["wallet"],
+                contacts: [])
+            let role: RoleHeld = RoleHeld(schoolID: school.school, role: .director)
+            let rights: RightsChanged = RightsChanged(personID: head, version: 1, roles: [role], children: [])
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(told)], in: tx)
+                try Directory.apply([Told(rights)], in: tx)
+            }
+            let director: Browser = try await scene.cabinet.reader(head)
+            let address: String = "/ledger/schools/\(school.school.text)/needs"
+            let number: String = try #require(try await scene.connectShop()["shop"])
+            #expect(try await director.get(address).body.contains("data-done"))
+            _ = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "secret": "live_new"}"#)
+            _ = try await scene.watch.refresh(at: school.now)
+            let broken: String = try await director.get(address).body
+            #expect(broken.contains("больше не действует") && broken.contains("Кто это делает: бухгалтер"))
+            #expect(!broken.contains("href="))
+        }
+    }
+
     @Test("Receipts, fee and bank details are entered on pages, and a fee is warned of") func terms() async throws {
         try await story { scene in
             let school = scene.school
