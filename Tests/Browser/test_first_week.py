@@ -4,10 +4,12 @@ import random
 import re
 import subprocess
 import uuid
+from collections.abc import Callable
 
-from conftest import PASSWORD, PHONE, fits, reloaded, wait_for
+from conftest import PASSWORD, PHONE, Visitor, fits, reloaded, wait_for
 from empty_school import table
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, Page, Route, expect
+from school import Demo
 
 MOST_PRESSES = 80
 CLASS = "5Я"
@@ -20,56 +22,56 @@ STAFF = [[TEACHER, "Учитель математики"], [COLLEAGUE, "Учит
 class Hands:
     """Counts as one press each click, each chosen file, each filled field and each card that is held to a reader."""
 
-    def __init__(self):
+    def __init__(self, page: Page) -> None:
         self.presses = 0
-        self.page = None
+        self.page = page
 
-    def click(self, target):
+    def click(self, target: Locator) -> None:
         self.presses += 1
         target.click()
 
-    def go(self, target):
+    def go(self, target: Locator) -> None:
         with self.page.expect_navigation():
             self.click(target)
 
-    def button(self, name):
+    def button(self, name: str) -> None:
         self.go(self.page.locator("main").get_by_role("button", name=name, exact=True).first)
 
-    def link(self, name):
+    def link(self, name: str) -> None:
         self.go(self.page.get_by_role("link", name=name, exact=True).first)
 
-    def fill(self, field, text):
+    def fill(self, field: Locator, text: str) -> None:
         self.presses += 1
         field.fill(text)
 
-    def touch(self, card):
+    def touch(self, card: str) -> None:
         """A reader types the number and Enter into the field that has the focus."""
         self.presses += 1
         expect(self.page.locator("main input:focus")).to_be_visible()
         with self.page.expect_navigation():
             self.page.keyboard.type(card + "\n")
 
-    def choose(self, header, lines):
+    def choose(self, header: str, lines: list[list[str]]) -> None:
         self.presses += 1
-        file = {"name": "Список.csv", "mimeType": "text/csv", "buffer": table(header, lines)}
-        self.page.locator("input[type=file]").set_input_files(file)
+        self.page.locator("input[type=file]").set_input_files(
+            {"name": "Список.csv", "mimeType": "text/csv", "buffer": table(header, lines)})
 
-    def preview(self, header, lines):
+    def preview(self, header: str, lines: list[list[str]]) -> None:
         with self.page.expect_navigation():
             self.choose(header, lines)
 
-    def load(self):
+    def load(self) -> None:
         expect(self.page.locator("#bad")).to_have_count(0)
         self.button("Загрузить")
         expect(self.page.get_by_role("heading", name="Список загружен")).to_be_visible()
 
-    def home(self):
+    def home(self) -> None:
         self.go(self.page.locator("a.brand"))
 
-    def need(self, title):
+    def need(self, title: str) -> None:
         self.go(self.page.locator(".needs-open").get_by_role("link", name=title, exact=True))
 
-    def register(self, page, address, email=False):
+    def register(self, page: Page, address: str, email: bool = False) -> None:
         self.page, login = page, f"new-{uuid.uuid4().hex[:8]}"
         page.goto(address)
         fields = {"login": login, "password": PASSWORD, "repeated": PASSWORD}
@@ -81,16 +83,16 @@ class Hands:
         expect(page.get_by_role("heading", name="Регистрация успешно завершена")).to_be_visible()
         self.link("Дальше")
 
-    def wait(self, find):
+    def wait(self, find: Callable[[Page], object]) -> None:
         """Other services hear of everything a moment later, and a person would not be as fast."""
         assert any(find(page) for page in reloaded(self.page)), self.page.locator("main").inner_text()
 
 
-def line(page, key):
+def line(page: Page, key: str) -> Locator:
     return page.locator(f".needs > ul > [data-need={key}]")
 
 
-def bring_people(hands):
+def bring_people(hands: Hands) -> None:
     born = f"04.03.{datetime.date.today().year - 11}"
     hands.need("Ученики, родители и сотрудники")
     hands.preview("ФИО;Дата рождения;Класс", [[name, born, CLASS] for name in PUPILS])
@@ -105,7 +107,7 @@ def bring_people(hands):
     hands.home()
 
 
-def bring_lessons(hands, demo, school):
+def bring_lessons(hands: Hands, demo: Demo, school: str) -> None:
     page = hands.page
     hands.need("Учебный год и каникулы")
     expect(page.get_by_label(re.compile("^Не учиться в праздники"))).to_be_checked()
@@ -115,9 +117,9 @@ def bring_lessons(hands, demo, school):
     hands.button("Сохранить звонки")
     hands.home()
     # The test runs on any day, so today gets Monday's lessons. A school would wait for a school day.
-    today = {"day": str(demo.today), "works": "1"}
     sent = page.request.post(
-        f"/journal/schools/{school}/school-year/days", form=today, headers={"origin": demo.facts["address"]})
+        f"/journal/schools/{school}/school-year/days", form={"day": str(demo.today), "works": "1"},
+        headers={"origin": demo.facts["address"]})
     assert sent.ok, sent.text()
 
     hands.need("Расписание")
@@ -134,7 +136,7 @@ def bring_lessons(hands, demo, school):
     hands.home()
 
 
-def invite_staff(hands):
+def invite_staff(hands: Hands) -> dict[str, str]:
     """Returns each one's address for registering."""
     hands.need("Приглашения")
     hands.button("Создать приглашения")
@@ -145,7 +147,7 @@ def invite_staff(hands):
     return {name: f"/identity/registration?code={code}" for name, code in codes.items()}
 
 
-def give_cards(hands):
+def give_cards(hands: Hands) -> list[str]:
     first = random.randrange(0x100000, 0xF00000)
     cards = [f"0xA7C1{first + number:06X}" for number in range(len(PUPILS))]
     hands.need("Карты")
@@ -157,7 +159,7 @@ def give_cards(hands):
     return cards
 
 
-def add_gate_and_till(hands):
+def add_gate_and_till(hands: Hands) -> str:
     """Returns the command with which the gate's page says that a card was read."""
     page = hands.page
     hands.need("Турникет")
@@ -173,7 +175,7 @@ def add_gate_and_till(hands):
     return command
 
 
-def give_a_mark(hands):
+def give_a_mark(hands: Hands) -> None:
     page = hands.page
     hands.wait(lambda seen: seen.locator(".own-lesson").count())
     hands.go(page.locator(".own-lesson a.at-desk", has_text="Математика").first)
@@ -184,7 +186,7 @@ def give_a_mark(hands):
     expect(page.locator("input[data-cell]").first).to_have_value("5")
 
 
-def sell_a_lunch(hands, demo, card):
+def sell_a_lunch(hands: Hands, demo: Demo, card: str) -> None:
     page = hands.page
     hands.wait(lambda seen: seen.get_by_role("link", name="Меню", exact=True).count())
     hands.link("Меню")
@@ -195,18 +197,19 @@ def sell_a_lunch(hands, demo, card):
     hands.link("Касса")
     hands.touch(card)
     hands.click(page.locator("[data-goods]").get_by_role("button", name=re.compile("Обед")).first)
-    hands.click(page.get_by_role("button", name=re.compile("Наличными")))
-    expect(page.get_by_text(re.compile("[Оо]плачено|Продано")).first).to_be_visible()
+    hands.click(page.locator("[data-cash]"))
+    expect(page.get_by_text("Оплачено наличными").first).to_be_visible()
 
 
-def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor, demo):
+def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor: Callable[..., Visitor], demo: Demo) -> None:
     code = f"week-{uuid.uuid4().hex[:6]}"
     printed = demo.run(
         "identity", "found-school", "--name", f"Школа {code}", "--code", code, "--zone", demo.facts["zone"],
         "--curator", "Савина Инна Петровна")
     school = demo.ask(f"select id from identity.school where code = '{code}'")[0][0]
-    hands, curator = Hands(), visitor().page
-    hands.register(curator, re.search(r"/identity/registration\?code=\S+", printed)[0], email=True)
+    curator = visitor().page
+    hands = Hands(curator)
+    hands.register(curator, re.findall(r"/identity/registration\?code=\S+", printed)[0], email=True)
     expect(curator.locator(".needs-open > li")).to_have_count(12)
     for later in ("/identity/mergings", "/identity/year-change", "/access/visitors"):
         expect(curator.locator(f"a[href='{later}']")).to_have_count(0)
@@ -239,10 +242,10 @@ def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor, demo):
     fits(curator)
 
 
-def test_the_list_is_gone_when_all_is_done_and_back_when_something_breaks(visitor):
+def test_the_list_is_gone_when_all_is_done_and_back_when_something_breaks(visitor: Callable[..., Visitor]) -> None:
     answers = {"done": " data-done"}
 
-    def answer(route):
+    def answer(route: Route) -> None:
         body = f'<ul data-filled><li data-need="gate" data-place="7"{answers["done"]}><b>Турникет</b></li></ul>'
         route.fulfill(content_type="text/html; charset=utf-8", body=body)
 
