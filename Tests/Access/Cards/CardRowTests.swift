@@ -71,7 +71,8 @@ import Testing
         }
     }
 
-    @Test("The list of needs leads the curator there, and tells the director whose work it is") func needs() async throws {
+    @Test("The list of needs leads the curator there, and tells the director whose work it is")
+    func needs() async throws {
         try await school.story { [school, place] client in
             let director: Browser = try await school.browser(client, try await appoint(.director))
             let told: String = try await director.get("\(place)/needs").body

@@ -39,7 +39,8 @@ import Testing
         }
     }
 
-    @Test("The list of needs names a menu that is missing or has run out, and who writes it") func needs() async throws {
+    @Test("The list of needs names a menu that is missing or has run out, and who writes it")
+    func needs() async throws {
         try await Counter.story(canteen) { counter in
             let canteen: CanteenOfTests = counter.canteen
             let person: UUID = .v7()

@@ -19,7 +19,8 @@ import Testing
         }
     }
 
-    @Test("The Labour Code's days off lie within them, with the Mondays that stand for a weekend") func holidays() throws {
+    @Test("The Labour Code's days off lie within them, with the Mondays that stand for a weekend")
+    func holidays() throws {
         let today: Day = try #require(Day("2026-12-01"))
         let calendar: SchoolCalendar = SchoolCalendar(terms: [], unusual: [:])
         let days: [Day] = PublicHolidays(within: UsualYear.terms(from: today), calendar, today: today).days
@@ -48,7 +49,7 @@ struct LessonNeedsTests {
         return lines.filter { !$0.isDone }.map { $0.address ?? $0.key }
     }
 
-    @Test("Lines open when something breaks and for a new year, and lead to pages that open") func lines() async throws {
+    @Test("Lines open when something breaks, and for a new year") func lines() async throws {
         try await school.story { [school, root] client in
             let head: Browser = try await school.reader(school.director, client)
             #expect(try await head.get(root + "/today").body.contains(root + "/needs"))
@@ -56,7 +57,8 @@ struct LessonNeedsTests {
             #expect(try await Self.open(head, root) == [])
             try await school.database.execute("update timetable_line set until_on = '2026-11-10'")
             try await school.database.execute("delete from bell")
-            #expect(try await Self.open(head, root) == [root + "/school-year#bells", root + "/timetable-files", "groups"])
+            let broken: [String] = [root + "/school-year#bells", root + "/timetable-files", "groups"]
+            #expect(try await Self.open(head, root) == broken)
         }
         try await school.serve(at: School.noon + 200 * 86_400) { [school, root] client in
             let head: Browser = try await school.reader(school.director, client)

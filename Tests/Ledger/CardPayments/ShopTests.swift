@@ -204,7 +204,8 @@ import Testing
         }
     }
 
-    @Test("The director's list of needs names a shop that has stopped, and whose work it is") func needs() async throws {
+    @Test("The director's list of needs names a shop that has stopped, and whose work it is")
+    func needs() async throws {
         try await story { scene in
             let school: SchoolOfTests = scene.school
             let head: UUID = .v7()
