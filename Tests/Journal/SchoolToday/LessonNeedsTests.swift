@@ -2,6 +2,7 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Postgres
+import Service
 import Support
 import Testing
 
