@@ -152,6 +152,7 @@ extension Visit {
         if read.isReturning { return (tr("on its way back"), "wait") }
         return switch read.payment.state {
         case .asked, .open: (tr("waits for the payer"), "wait")
+        case .credited where read.returned == .zero && read.payment.isTest: (tr("on the account, a test payment"), nil)
         case .credited where read.returned == .zero: (tr("on the account"), nil)
         case .credited where read.returned < read.payment.amount: (tr("partly returned"), nil)
         case .credited, .returned: (read.payment.isBySBP ? tr("returned to the payer") : tr("returned to the card"), nil)
