@@ -26,7 +26,9 @@ function renew(notWithin = 2000) {
   if (!renewalAddress) return Promise.resolve(false);
   return alone(async () => {
     if (Date.now() - Number(remembered("renewed") || 0) < notWithin) return true;
-    const answer = await fetch(renewalAddress, { method: "POST", headers: { accept: "application/json" } });
+    // The new cookies must arrive also when the page is left meanwhile: the old one is good no more.
+    const asked = { method: "POST", headers: { accept: "application/json" }, keepalive: true };
+    const answer = await fetch(renewalAddress, asked);
     isSignedOut = answer.status === 401;
     if (answer.ok) remembered("renewed", Date.now());
     // Whoever has to sign in again leaves no copy behind.
