@@ -45,8 +45,9 @@ struct OfflineCash {
         return .json(OfflineSales.Result(sales: results))
     }
 
-    private static func store(_ sold: Request.Sold, _ visit: Visit, in tx: borrowing Transaction, outbox: Outbox) throws
-    {
+    private static func store(
+        _ sold: Request.Sold, _ visit: Visit, in tx: borrowing Transaction, outbox: Outbox
+    ) throws {
         let (school, chosen) = try TillForm.place(of: visit, in: tx)
         let till: Till? = try Till.everyone(of: school.id, in: tx).first { $0.id == sold.till } ?? chosen
         let sale: SellForCash = SellForCash(

@@ -96,8 +96,7 @@ import Testing
         }
     }
 
-    @Test("A card alone sells its meal once; a diet, a name and a missing meal sell nothing") func scans() async throws
-    {
+    @Test("A card alone sells its meal once; a diet, a number and a missing meal stop it") func scans() async throws {
         try await Counter.story(canteen) { counter in
             try await canteen.serve()
             let cashier: Browser = try await cashier(counter)
