@@ -63,8 +63,10 @@ extension Transaction {
             case .disputed:
                 """
                 p.state = 'disputed' and not exists (
-                    select from card_difference d where d.payment_id = p.id and d.kind = 'disputed' and d.ended_at is not null)
-                    and p.amount + p.fee > (select coalesce(sum(r.total), 0) from card_refund r where r.payment_id = p.id)
+                    select from card_difference d
+                    where d.payment_id = p.id and d.kind = 'disputed' and d.ended_at is not null)
+                    and p.amount + p.fee > (
+                        select coalesce(sum(r.total), 0) from card_refund r where r.payment_id = p.id)
                 """
             case .code(let code):
                 """
@@ -155,7 +157,8 @@ extension Visit {
         case .credited where read.returned == .zero && read.payment.isTest: (tr("on the account, a test payment"), nil)
         case .credited where read.returned == .zero: (tr("on the account"), nil)
         case .credited where read.returned < read.payment.amount: (tr("partly returned"), nil)
-        case .credited, .returned: (read.payment.isBySBP ? tr("returned to the payer") : tr("returned to the card"), nil)
+        case .credited, .returned:
+            (read.payment.isBySBP ? tr("returned to the payer") : tr("returned to the card"), nil)
         case .cancelled: (tr("not paid"), nil)
         case .refused: (tr("refused by the bank"), nil)
         case .returning: (tr("on its way back"), "wait")

@@ -188,13 +188,15 @@ extension CardDeskPaymentPage.Back {
         let text: String =
             switch (refund.state, refund.origin) {
             case (.asked, _):
-                visit.tr("%@: the bank was asked %@ and has not said yes yet; the sum is held on the account", sum, when)
+                visit.tr(
+                    "%@: the bank was asked %@ and has not said yes yet; the sum is held on the account", sum, when)
             case (.refused, _): visit.tr("%@: the bank refused %@; the sum is free again", sum, when)
             case (.returned, .ours) where isBySBP: visit.tr("%@ went back through SBP %@", sum, when)
             case (.returned, .ours): visit.tr("%@ went back to the card %@", sum, when)
             case (.returned, .cabinet), (.returned, .unpaid):
                 visit.tr("%@: %@ was taken off the account %@", sum, taken, when)
-            case (.returned, .chargeback): visit.tr("Chargeback of %@: %@ was taken off the account %@", sum, taken, when)
+            case (.returned, .chargeback):
+                visit.tr("Chargeback of %@: %@ was taken off the account %@", sum, taken, when)
             }
         self.init(
             id: refund.id, state: refund.state, amount: refund.amount, text: text, reason: refund.reason,

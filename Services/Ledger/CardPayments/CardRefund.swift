@@ -131,7 +131,9 @@ struct AskCardRefund {
     }
 
     /// By the terms of the school that was paid: its shop makes the receipt.
-    private func receipt(_ payment: CardPayment, _ account: Account, in transaction: borrowing Transaction) throws -> CardReceipt? {
+    private func receipt(
+        _ payment: CardPayment, _ account: Account, in transaction: borrowing Transaction
+    ) throws -> CardReceipt? {
         let terms = try transaction.cardTerms(of: payment.schoolID)
         guard terms.receipts, let taxSystem = terms.taxSystem else { return nil }
         guard let email, StartCardPayment.isAddress(email) else { throw CardRefundRefused.noAddress }

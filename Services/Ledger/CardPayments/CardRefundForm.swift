@@ -40,7 +40,8 @@ struct CardRefundForm: Sendable {
             ])
         case .noReason: FieldErrors(["reason": visit.tr("Say in a sentence why the money goes back.")])
         case .noAddress: FieldErrors(["email": visit.tr("Write an e-mail address: the receipt is sent there.")])
-        case .waitsAlready: FieldErrors(["id": visit.tr("A part of it is on its way back: wait for the bank's answer.")])
+        case .waitsAlready:
+            FieldErrors(["id": visit.tr("A part of it is on its way back: wait for the bank's answer.")])
         case .repeatedWithOtherContents:
             FieldErrors([
                 "id": visit.tr("This form was already sent with other contents. Nothing was given back a second time.")

@@ -35,7 +35,8 @@ struct TakeCabinetRefunds: Sendable {
                 let waits: Bool = taken == nil || told.contains { $0.status == .pending }
                 if waits {
                     let next: Date = now + (taken == nil ? 30 : 600)
-                    try tx.execute("update card_recheck set ask_at = \(next) where id = \(id) and hints = \(read.hints)")
+                    try tx.execute(
+                        "update card_recheck set ask_at = \(next) where id = \(id) and hints = \(read.hints)")
                 } else {
                     try tx.execute("delete from card_recheck where id = \(id) and hints = \(read.hints)")
                 }

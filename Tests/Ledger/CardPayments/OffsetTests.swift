@@ -36,7 +36,7 @@ import Testing
         ).first
     }
 
-    @Test("AC-02: a month's receipt offsets what that payment has paid for, once; the last has the fee, and no address stays")
+    @Test("AC-02: a month's receipt offsets what was given, once; the last has the fee, and no address stays")
     func monthly() async throws {
         try await shop.open(CardTerms(fee: 200, receipts: true, taxSystem: 1, vat: 12))
         try await school.topUp(school.masha, 50)

@@ -75,7 +75,8 @@ struct DecideDifference {
             guard [.offsetRefused, .offsetReceipt].contains(difference.kind),
                 let offset = UUID(uuidString: difference.thing)
             else { return }
-            try tx.execute("update card_offset set receipt = null, state = 'failed', ask_at = null where id = \(offset)")
+            try tx.execute(
+                "update card_offset set receipt = null, state = 'failed', ask_at = null where id = \(offset)")
         }
     }
 

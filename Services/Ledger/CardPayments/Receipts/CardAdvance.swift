@@ -72,7 +72,8 @@ struct CardAdvance: Sendable {
             let payment = shared.rows.first(where: { $0.id == paymentID }), payment.state == .credited
         else { return true }
         // After a move to a school further east, its month may not have ended yet.
-        let creditedAt: Date? = try tx.first("select made_at from transfer where id = \(payment.transferID)", as: Date.self)
+        let creditedAt: Date? = try tx.first(
+            "select made_at from transfer where id = \(payment.transferID)", as: Date.self)
         guard let creditedAt, creditedAt < account.zone.start(of: month.next.first) else { return false }
         let offsets: [CardOffset] = try tx.cardOffsets(of: shared.ids)
         let own: [CardOffset] = offsets.filter { $0.paymentID == paymentID }

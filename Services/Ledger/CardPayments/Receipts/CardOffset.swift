@@ -29,7 +29,8 @@ extension CardOffset: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             id: row["id"], paymentID: row["payment_id"], month: Month(of: row["month"]), amount: row["amount"],
-            receipt: row["receipt", as: JSON<CardReceipt>?.self]?.value, state: State(rawValue: row["state"]) ?? .failed,
+            receipt: row["receipt", as: JSON<CardReceipt>?.self]?.value,
+            state: State(rawValue: row["state"]) ?? .failed,
             attempt: row["attempt"], acquirerID: row["acquirer_id"], askedAt: row["asked_at"])
     }
 }
