@@ -44,7 +44,8 @@ struct ShopComparison: Sendable {
         for id in Set(credited).subtracting(payments.map(\.id)).sorted() {
             do {
                 payments.append(try await shop.acquirer.payment(id))
-            } catch AcquirerFailure.notFound {
+            } catch {
+                guard error == .notFound else { throw error }
                 findings += try await database.read { tx in
                     try rows(of: id, in: tx).map { try unpaid($0, as: .notPaid, in: tx) } ?? []
                 }
