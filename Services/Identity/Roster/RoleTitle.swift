@@ -27,10 +27,16 @@ enum RoleTitle {
     /// `classTeacher`, `class_teacher` and `class teacher` are the same role.
     private static func bare(_ text: String) -> String { text.lowercased().filter(\.isLetter) }
 
+    /// The deputy who looks after the building is no head of studies, and reads no marks.
+    private static let supplyManagers: [String] = ["заместитель директора", "зам директора"].flatMap { deputy in
+        ["ахч", "ахр", "ахд", "хч", "административно хозяйственной", "хозяйственной"].map { "\(deputy) по \($0)" }
+    }
+
     /// The beginnings of the job titles of each role, longer ones first.
     ///
     /// Titles of system administrators must be written in full: a plain «оператор» may look after the boiler.
     private static let titles: [(Role, [String])] = [
+        (.employee, supplyManagers),
         (.deputyHead, ["заместитель директора", "зам директора", "завуч", "заведующий учебной частью"]), (.director, ["директор"]),
         (.classTeacher, ["классный руководитель", "кл руководитель", "кл рук"]), (.socialPedagogue, ["социальный педагог", "соц педагог"]),
         (.psychologist, ["педагог психолог", "психолог"]),
@@ -51,7 +57,7 @@ enum RoleTitle {
             .employee,
             [
                 "сотрудник без прав", "уборщик", "уборщица", "дворник", "рабочий", "кухонный рабочий", "электрик",
-                "сантехник", "слесарь", "водитель", "гардеробщик", "гардеробщица",
+                "сантехник", "слесарь", "водитель", "гардеробщик", "гардеробщица", "завхоз",
             ]
         ),
     ]

@@ -200,6 +200,8 @@ import Testing
             ("Директор", .director),
             ("Педагог-психолог", .psychologist), ("Гл. бухгалтер", .accountant), ("Вахтёр", .gateGuard), ("classTeacher", .classTeacher),
             ("Буфетчик-кассир", .cashier), ("Уборщик служебных помещений", .employee), ("Дворник", .employee),
+            ("Зам. директора по АХЧ", .employee),
+            ("Заместитель директора по административно-хозяйственной работе", .employee),
         ])
     func posts(_ text: String, _ role: Role) { #expect(RoleTitle.read(text)?.role == role) }
 
