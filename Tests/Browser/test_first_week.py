@@ -197,7 +197,7 @@ def sell_a_lunch(hands: Hands, demo: Demo, card: str) -> None:
     hands.link("Касса")
     hands.touch(card)
     hands.click(page.locator("[data-goods]").get_by_role("button", name=re.compile("Обед")).first)
-    hands.click(page.locator("[data-cash]"))
+    hands.click(page.get_by_role("button", name="Наличными", exact=True))
     expect(page.get_by_text("Оплачено наличными").first).to_be_visible()
 
 

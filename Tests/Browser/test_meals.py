@@ -188,7 +188,6 @@ def test_the_kitchen_writes_a_day(visitor, demo):
     day = next(day for day in (demo.today + datetime.timedelta(days=n) for n in range(40, 400)) if str(day) not in known)
     kitchen = visitor("kitchen", DESK)
     page = kitchen.go(f"/canteen/kitchen/day?day={day}")
-    page.locator("summary").filter(has_text="Ещё один приём пищи").click()
     for field, value in (("ration", "1-4 классы"), ("dish-0", "Борщ"), ("price-0", "40"), ("dish-1", "Плов")):
         page.locator(f"details[open] [name={field}]").fill(value)
     submit(page, "Сохранить")

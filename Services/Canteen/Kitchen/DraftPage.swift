@@ -229,7 +229,7 @@ extension DraftPage.Block {
         price = meal.map { visit.format.money($0.price) } ?? ""
         flaw = flaws.isEmpty ? nil : unpriced.isEmpty ? visit.tr("no dishes") : visit.tr("no price: %@", unpriced.joined(separator: ", "))
         // A cycle may well be without prices.
-        isOpen = form.typed != nil || (isOfCycle ? meal == nil && index == 0 : !flaws.isEmpty)
+        isOpen = form.typed != nil || (meal == nil && index == 0) || (!isOfCycle && !flaws.isEmpty)
         kind = form.field(inputs.kind, meal?.kind ?? .lunch, id: "kind-\(index)")
         ration = form.field(inputs.ration, meal?.ration, id: "ration-\(index)")
         shift = form.field(inputs.shift, meal?.shift, id: "shift-\(index)")

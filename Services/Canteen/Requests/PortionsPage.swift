@@ -123,9 +123,12 @@ extension Portions {
         let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
         let quiet = awaited.filter { byClass[$0.id] == nil }.map(\.name.text)
         silent = quiet.isEmpty || places.all.isEmpty ? nil : quiet.joined(separator: ", ")
+        let noMenu: StateBlock = .empty(
+            visit.tr("No menu for this day"), visit.tr("Without a menu nobody can order."),
+            link: Routes.address("/canteen/kitchen/day", query: ["day": day]), linkTitle: visit.tr("Write the menu"))
         nothing =
             places.all.isEmpty
-            ? places.isDayOff ? .dayOff(visit) : .empty(visit.tr("No menu for this day"), visit.tr("Without a menu nobody can order."))
+            ? places.isDayOff ? .dayOff(visit) : noMenu
             : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
     }
 

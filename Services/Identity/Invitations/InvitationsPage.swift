@@ -284,7 +284,7 @@ struct InvitationSheetsPage: Page {
                 qr: qr.path,
                 lastStep: invitation.kind == .guardian
                     ? visit.tr("If you have codes for more children, write them into the field «Children».")
-                    : visit.tr("Sign in with them."),
+                    : visit.tr("Remember them for the next time."),
                 until: visit.tr("The code is good until %@ and for one registration.", visit.lastDay(invitation.expiresAt)),
                 payment: try invitation.payment.map { try Payment($0) })
         }

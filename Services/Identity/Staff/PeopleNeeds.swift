@@ -14,8 +14,8 @@ struct PeopleNeeds: Sendable {
     private let isInLastYear: Bool
     /// Staff with neither a login nor a code that is still good. Those without rights need none.
     private let uninvitedStaff: Int
-    /// Classes of which nobody has registered or has such a code.
-    private let uninvitedClasses: Int
+    /// Classes of which nobody has registered or has such a code, the youngest first.
+    private let uninvitedClasses: [UUID]
     private let hasChosenSecondStep: Bool
     private let hasConfirmedAddress: Bool
 
@@ -47,13 +47,13 @@ struct PeopleNeeds: Sendable {
                     and not exists (select from login l where l.person_id = r.person_id offset 0)
                     and not exists (select from invitation i where i.person_id = r.person_id and \(isGood) offset 0)
                 ) as uninvited_staff,
-                (select count(*) from class c, lateral (
+                array(select c.id from class c, lateral (
                     select array(select person_id from pupil where class_id = c.id and not ended) as ids offset 0) own
                 where c.school_id = s.id and not c.ended and own.ids <> '{}'
                     and not exists (select from invitation i where i.child_id = any(own.ids) and \(isGood) offset 0)
                     and not exists (select from login l where l.person_id = any(own.ids || array(
                         select guardian_id from guardianship where child_id = any(own.ids) and not ended)) offset 0)
-                ) as uninvited_classes,
+                order by c.grade, c.letter) as uninvited_classes,
                 s.second_factor or s.has_chosen_second_step as has_chosen_second_step,
                 exists (select from contact where person_id = \(visit.viewer.personID) and email_confirmed
                     and email is not null) as has_confirmed_address
@@ -87,10 +87,10 @@ struct PeopleNeeds: Sendable {
                 visit.tr("Staff without an invitation: %@.", uninvitedStaff),
                 at: Routes.address("/identity/schools/{school}/invitations", school), needing: .issueInvitations)
         }
-        if uninvitedClasses > 0 {
+        if let next: UUID = uninvitedClasses.first {
             return .init(
-                visit.tr("Classes whose families are not invited: %@.", uninvitedClasses), at: "/identity/invitations",
-                needing: .issueInvitations)
+                visit.tr("Classes whose families are not invited: %@.", uninvitedClasses.count),
+                at: Routes.address("/identity/classes/{class}/invitations", next), needing: .issueInvitations)
         }
         return hasPupils && hasTeachers ? nil : .init(visit.tr("After the lists of people."))
     }

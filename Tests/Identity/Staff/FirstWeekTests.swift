@@ -83,7 +83,9 @@ import Testing
             #expect(loaded.contains("data-need=\"people\" data-place=\"0\" data-done"))
             #expect(loaded.contains("Сотрудников без приглашения: 1."))
             #expect(try await browser.postJSON(root + "/invitations", "{}").status == .ok)
-            #expect(try await browser.get(root + "/needs").body.contains("Классов, где семьи не приглашены: 1."))
+            let invited: String = try await browser.get(root + "/needs").body
+            #expect(invited.contains("Классов, где семьи не приглашены: 1."))
+            #expect(invited.contains("/identity/classes/"))
             try await school.database.execute("update invitation set revoked_at = now() where used_at is null")
             #expect(try await browser.get(root + "/needs").body.contains("Сотрудников без приглашения: 1."))
         }

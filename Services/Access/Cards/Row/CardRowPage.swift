@@ -46,7 +46,7 @@ extension CardRowPage {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let school: UUID = row.school
         let chosen: UUID? = row.schoolClass?.id
-        title = visit.tr("Cards in a row: %@", row.schoolClass?.name.text ?? visit.tr("staff"))
+        title = visit.tr("Cards in a row: %@", row.schoolClass?.name.text ?? visit.tr("Staff").lowercased())
         progress = visit.tr("With a card: %@ of %@", row.people.count { !$0.hasNone }, row.people.count)
         let classes: [LinkRow.Link] = row.classes.map { one in
             LinkRow.Link(
