@@ -54,8 +54,9 @@ def test_a_mother_pays_by_card(visitor, family, size):
 
 def test_one_payment_through_sbp_fills_two_accounts(visitor, family):
     first, second = family[0]["id"], family[1]["id"]
-    page = visitor("guardian", PHONE).go(f"/ledger/children/{first}/top-up?amount=110")
+    page = visitor("guardian", PHONE).go(f"/ledger/children/{first}/top-up")
     before = [balance(page, first), balance(page, second)]
+    page.get_by_label("Сумма").fill("110")
     page.get_by_text("Заплатить сразу и за других детей").click()
     page.locator(f"[name='for-{second}']").fill("120")
     page.get_by_role("button", name="Продолжить").click()
@@ -65,6 +66,17 @@ def test_one_payment_through_sbp_fills_two_accounts(visitor, family):
     expect(page.get_by_role("heading", name=re.compile("110\\s₽ зачислено на счёт"))).to_be_visible()
     expect(page.get_by_role("heading", level=1)).to_have_text("Пополнение через СБП")
     assert [balance(page, first), balance(page, second)] == [before[0] + 11_000, before[1] + 12_000]
+
+
+def test_a_link_with_a_sum_opens_on_the_buttons_that_pay(visitor, family):
+    """An alert or a letter leads here: nothing is to be scrolled or confirmed, and the sum can still be changed."""
+    page = visitor("guardian", PHONE).go(f"/ledger/children/{family[0]['id']}/top-up?amount=900")
+    expect(page.get_by_role("button", name=re.compile("Оплатить 900.* картой"))).to_be_in_viewport(ratio=1)
+    expect(page.get_by_role("button", name="Продолжить")).to_be_hidden()
+    page.get_by_text("Изменить сумму или добавить детей").click()
+    page.get_by_label("Сумма").fill("300")
+    page.get_by_role("button", name="Продолжить").click()
+    expect(page.get_by_role("button", name=re.compile("Оплатить 300.* картой"))).to_be_in_viewport(ratio=1)
 
 
 def test_who_refuses_at_the_bank_pays_nothing(visitor, family):

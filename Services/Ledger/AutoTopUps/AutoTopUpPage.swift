@@ -142,14 +142,19 @@ extension AutoTopUpPage {
         let visit: Visit = words.visit
         let zone: SchoolZone = read.account.zone
         let coming: AutoDebit? = read.debits.first { $0.state == .announced || $0.state == .warned }
+        let next: Money = topUp.sums.amount + CardRules.fee(of: topUp.sums.amount, at: read.terms.fee)
         var trouble: String?
         if let coming, coming.state == .announced, visit.now > coming.announcedAt + 600 {
             trouble = visit.tr(
                 "We could not warn you, so nothing is debited. Confirm your e-mail, or turn on notifications.")
+        } else if read.taken + next > topUp.sums.cap, coming == nil {
+            trouble = visit.tr(
+                "Another debit would exceed your limit for this month. Top up yourself, or raise the limit.")
         } else if topUp.refusals > 0, let reason = read.debits.first(where: { $0.state == .refused })?.reason,
             case .onceMore(let cause) = AutoTopUpRules.Refusal(reason)
         {
-            trouble = words.sentence(cause)
+            let again: String = visit.tr("We try once more on the next day, and warn you before.")
+            trouble = words.sentence(cause).map { coming == nil ? "\($0) \(again)" : $0 }
         }
         return Standing(
             isPaused: topUp.state == .paused,

@@ -32,9 +32,9 @@ struct CardForm: Sendable {
         let others = shares.parts(in: form, noting: &errors)
         let way = try form.read(CardInputs.way, besides: errors)
         let email = form[CardInputs.email]
+        let key: UUID = try await FormKey.cardPayment.of(form.form, child: child, visit, database)
         let start = StartCardPayment(
-            id: try await FormKey.cardPayment.of(form.form, child: child, visit, database), child: child,
-            amount: amount,
+            id: try await paymentID(ofForm: key, isBySBP: way == .sbp), child: child, amount: amount,
             fee: Money(kopecks: Int64(form[CardInputs.fee] ?? 0)),
             email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID,
             installationShop: settle.shops.installation?.number, isBySBP: way == .sbp, others: others)
@@ -60,6 +60,15 @@ struct CardForm: Sendable {
                 throw FieldErrors(["amount": visit.tr("This form was already sent with another sum. Nothing was paid a second time.")])
             }
         }
+    }
+
+    /// A form is one payment. Only a payer who comes back unpaid and chooses the other way gets a second one.
+    private func paymentID(ofForm key: UUID, isBySBP: Bool) async throws -> UUID {
+        let unpaid: [CardPayment.State] = [.asked, .open, .cancelled, .refused]
+        guard let begun = try await database.read({ try $0.cardPayment(.id(key)) }), begun.isBySBP != isBySBP,
+            unpaid.contains(begun.state)
+        else { return key }
+        return .derived(from: key, "ledger.card.other.way")
     }
 
     /// How a payment stands. Whoever looks while it waits makes us ask the acquirer, but not more than once a second.
@@ -89,10 +98,14 @@ struct CardForm: Sendable {
                 let payment_id: String?
                 let metadata: [String: String]?
             }
+            let event: String?
             let object: Object
         }
         guard let settle else { throw Problem.notFound }
-        let object = try visit.json(Notification.self).object
+        let notification = try visit.json(Notification.self)
+        // A card that is being linked is asked about anyway.
+        guard notification.event != "payment_method.active" else { return .json([String: String]()) }
+        let object = notification.object
         let found = try await database.read { tx -> CardPayment? in
             if let payment = try tx.cardPayment(.acquirer(object.payment_id ?? object.id)) { return payment }
             // It may be faster than the answer that tells us its number.

@@ -235,6 +235,16 @@ import Testing
             let linked: String = try await mother.get(path + "/bank").body
             #expect(
                 linked.contains("Автопополнение включено") && linked.contains("···· 4477") && linked.contains(terms))
+            #expect(!linked.contains("превысит ваш лимит"))
+            try await school.database.execute(
+                """
+                insert into auto_debit
+                    (id, top_up_id, account_id, by_id, amount, fee, state, announced_at, due_at, sent_at, month)
+                select id, id, account_id, by_id, amount, 0, 'paid', agreed_at, agreed_at, agreed_at,
+                    \(Month(of: school.today).first)
+                from auto_top_up
+                """)
+            #expect(try await mother.get(path).body.contains("превысит ваш лимит"))
             _ = try await mother.post(path + "/stop", [:])
             #expect(try await mother.get(path).body.contains("Автопополнение отключено. Вы его отключили."))
             let kept: [String] = try await school.database.rows("select terms from auto_top_up", as: String.self)

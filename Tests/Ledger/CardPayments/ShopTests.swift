@@ -268,6 +268,28 @@ import Testing
         }
     }
 
+    @Test("Who comes back unpaid may choose the other way; who has paid is not asked again") func otherWay()
+        async throws
+    {
+        try await story { scene in
+            let mother = try await scene.cabinet.mother()
+            let card: [String: String] = ["id": UUID.v7().text, "amount": "100", "fee": "0"]
+            var sbp: [String: String] = card
+            sbp["way"] = "sbp"
+            for form in [card, sbp, sbp, card] { _ = try await mother.post(scene.topUp, form) }
+            let ways: SQL = "select by_sbp from card_payment order by by_sbp"
+            #expect(try await scene.school.database.rows(ways, as: Bool.self) == [false, true])
+
+            let token: UUID = .v7()
+            _ = try await mother.post(scene.topUp, ["id": token.text, "amount": "200", "fee": "0"])
+            let id: UUID = FormKey.made(of: token, at: scene.school.school)
+            let begun: CardPayment? = try await scene.school.database.read { try $0.cardPayment(.id(id)) }
+            try await scene.pay(try #require(begun))
+            _ = try await mother.post(scene.topUp, ["id": token.text, "amount": "200", "fee": "0", "way": "sbp"])
+            #expect(try await scene.school.database.rows(ways, as: Bool.self) == [false, false, true])
+        }
+    }
+
     @Test("One payment fills two accounts once, and a stranger's child is not among them") func twoChildren() async throws {
         try await story { scene in
             let school = scene.school
