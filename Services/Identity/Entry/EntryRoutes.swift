@@ -95,18 +95,19 @@ struct EntryRoutes: Sendable {
 
     private func dataPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> PersonDataPage {
         let id = try visit.uuid("person")
-        let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass])? in
+        let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass], UUID?)? in
             guard let own = try ListNumbers.school(of: id, keptBy: visit.viewer.personID, in: transaction),
                 let card = try PersonCard.read(id, at: [own], in: transaction),
                 let (gender, school) = try transaction.first(
                     "select p.gender, u.school_id from person p left join pupil u on u.person_id = p.id where p.id = \(id)",
                     as: String.self, UUID?.self)
             else { return nil }
-            return (card, gender, try school.map { try ListedClass.of($0, in: transaction) } ?? [])
+            return (card, gender, try school.map { try ListedClass.of($0, in: transaction) } ?? [], school)
         }
-        guard let (card, gender, classes) = found else { throw Problem.notFound }
+        guard let (card, gender, classes, school) = found else { throw Problem.notFound }
         let form = try await FormRenderer.trimming(for: visit, errors: errors)
-        return PersonDataPage(visit, card, gender: Gender(rawValue: gender) ?? .female, classes: classes, form: form)
+        return PersonDataPage(
+            visit, card, gender: Gender(rawValue: gender) ?? .female, school: school, classes: classes, form: form)
     }
 
     private func correct(_ visit: Visit) async throws -> Answer {

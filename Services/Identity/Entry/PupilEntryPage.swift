@@ -52,6 +52,7 @@ struct PupilEntryPage: Page {
     let school: String
     let action: String
     let done: Done?
+    let subgroups: SubgroupStep?
     let namesakes: NamesakeQuestion?
     let classField: Field
     let since: Field
@@ -77,6 +78,7 @@ struct PupilEntryPage: Page {
                 invitations: Routes.address("/identity/classes/{class}/invitations", person.classID, query: ["family": person.id]),
                 parents: Routes.address("/identity/people/{person}/parents", person.id))
         }
+        subgroups = added.map { SubgroupStep(school: school.id, pupil: $0.id) }
         let inputs = EntryRoutes.pupil
         self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes) {
             Routes.address("/identity/people/{person}", $0)
@@ -98,6 +100,8 @@ struct PersonDataPage: Page {
     let id: UUID
     let name: String
     let done: String?
+    /// After a pupil's data are saved, since his class may have changed.
+    let subgroups: SubgroupStep?
     let person: PersonFields
     /// The class selector; nil unless the person is a pupil.
     let classField: Field?
@@ -109,7 +113,10 @@ struct PersonDataPage: Page {
     /// Whether the ``leaving`` dialog was submitted with an error.
     let isLeaving: Bool
 
-    init(_ visit: Visit, _ card: PersonCard, gender: Gender, classes: [ListedClass], form sent: FormRenderer) {
+    init(
+        _ visit: Visit, _ card: PersonCard, gender: Gender, school: UUID?, classes: [ListedClass],
+        form sent: FormRenderer
+    ) {
         isLeaving = sent.errors[EntryRoutes.left] != nil
         let fresh = FormRenderer(for: visit, typed: nil)
         let form = isLeaving ? fresh : sent
@@ -118,6 +125,7 @@ struct PersonDataPage: Page {
         id = card.id
         name = card.name.full
         done = visit.isAsked(EntryRoutes.done) ? visit.tr("Saved. All parts of the system know it in a moment.") : nil
+        subgroups = done == nil ? nil : school.map { SubgroupStep(school: $0, pupil: card.id) }
         let inputs = EntryRoutes.correction
         person = PersonFields(
             form, known: (card, gender),

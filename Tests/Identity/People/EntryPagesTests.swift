@@ -33,6 +33,7 @@ import Testing
             for text in ["Лосев Фёдор теперь в 7", "value=\"\(classID)\" selected", "Приглашения для семьи"] {
                 #expect(next.body.contains(text), "\(text)")
             }
+            #expect(next.body.contains("/placement/part?pupil"), "Journal asks for his subgroups")
             let again = try await browser.post("\(place)/pupils/new", form)
             #expect(again.status == .unprocessableContent)
             for text in ["Это он?", "7\u{a0}«Б»", "3\u{a0}февраля 2013", "value=\"other\"", "value=\"Лосев Фёдор Ильич\""] {

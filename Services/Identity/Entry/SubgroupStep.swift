@@ -13,7 +13,10 @@ struct SubgroupStep: Encodable, Sendable {
     init?(_ lines: [OrderLine]) {
         let placed: [OrderLine] = lines.filter { $0.state == .done && [.enrolment, .otherClass].contains($0.kind) }
         guard let school = placed.first?.schoolID else { return nil }
-        let pupil: UUID? = placed.count == 1 ? placed[0].personID : nil
+        self.init(school: school, pupil: placed.count == 1 ? placed[0].personID : nil)
+    }
+
+    init(school: UUID, pupil: UUID?) {
         address = Routes.address("/journal/schools/{school}/placement", school, query: ["pupil": pupil])
         fragment = pupil.map {
             Routes.address("/journal/schools/{school}/placement/part", school, query: ["pupil": $0])
