@@ -27,10 +27,11 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     page = open_lesson(visitor("class-teacher"))
     cells = page.locator(CELLS)
     names = [cells.nth(place).get_attribute("name") for place in range(4)]
+    mark = "5" if cells.first.input_value() != "5" else "4"
     cells.first.focus()
     for place, key in enumerate(["Tab", "Enter", "Tab"]):
         page.keyboard.press("ControlOrMeta+a")
-        page.keyboard.type("5")
+        page.keyboard.type(mark)
         page.keyboard.press(key)
         assert focused(page) == names[place + 1]
     # To the remarks about the pupil, and back.
@@ -45,7 +46,7 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     page.once("dialog", stay)
     place = page.url
     page.keyboard.press("Enter")
-    expect(cells.nth(2)).to_have_value("5")
+    expect(cells.nth(2)).to_have_value(mark)
     assert page.url == place and asked == ["Набранное не сохранено. Уйти со страницы?"]
     page.keyboard.press("ArrowLeft")
     assert focused(page) == names[3]
@@ -59,7 +60,7 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     mean_it(page)
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
     expect(cells.nth(3)).to_have_value("н")
-    expect(cells.nth(0)).to_have_value("5")
+    expect(cells.nth(0)).to_have_value(mark)
 
 
 LESSONS_IN_SIGHT = """book => {
@@ -105,6 +106,25 @@ def test_arrows_lead_across_lessons_and_save_on_the_way(visitor: Any) -> None:
     page.wait_for_url(lambda url: url.split("#")[0] == first)
     expect(cell).to_be_focused()
     expect(cell).to_have_value(mark)
+    # Straight after a typed mark ← leaves it too, and a key pressed on the way goes into no cell.
+    page.keyboard.press("ArrowRight")
+    page.wait_for_url(lambda url: url.split("#")[0] != first)
+    expect(cell).to_be_focused()
+    page.keyboard.type("3" if cell.input_value() != "3" else "4")
+    page.evaluate("addEventListener('submit', event => event.preventDefault())")
+    typed = cell.input_value()
+    page.keyboard.press("ArrowLeft")
+    expect(page.locator("[data-grid]")).to_have_attribute("aria-busy", "true")
+    page.keyboard.press("2")
+    expect(cell).to_have_value(typed)
+
+
+def test_a_telephone_shows_all_tabs_of_a_gradebook(visitor: Any) -> None:
+    page = visitor("class-teacher", PHONE).go(open_lesson(visitor("class-teacher")).url)
+    tabs = page.get_by_role("navigation", name="Журнал", exact=True).get_by_role("link")
+    expect(tabs).to_have_count(5)
+    for tab in tabs.all():
+        expect(tab).to_be_in_viewport(ratio=0.99)
 
 
 def test_two_people_in_one_lesson_see_both_marks(visitor: Any) -> None:
@@ -117,7 +137,8 @@ def test_two_people_in_one_lesson_see_both_marks(visitor: Any) -> None:
     before = page.locator(cell).input_value()
     theirs, mine = [mark for mark in "345" if mark != before][:2]
     other.locator(cell).fill(theirs)
-    other.get_by_label("Тема").fill("Тема завуча")
+    topic = f"Тема завуча {uuid.uuid4().hex[:6]}"
+    other.get_by_label("Тема").fill(topic)
     submit(other, "Сохранить урок")
     mean_it(other)
     page.locator(cell).fill(mine)
@@ -125,11 +146,11 @@ def test_two_people_in_one_lesson_see_both_marks(visitor: Any) -> None:
     submit(page, "Сохранить урок")
     mean_it(page)
     expect(page.get_by_role("alert").filter(has_text="этот урок уже изменили")).to_be_visible()
-    page.get_by_role("group", name="Тема").get_by_label("Оставить «Тема завуча»").check()
+    page.get_by_role("group", name="Тема").get_by_label(f"Оставить «{topic}»").check()
     page.locator(f"fieldset:has([name='take-{name}'])").get_by_label(f"Записать «{mine}»").check()
     submit(page, "Сохранить урок")
     expect(page.locator(cell)).to_have_value(mine)
-    expect(page.get_by_label("Тема")).to_have_value("Тема завуча")
+    expect(page.get_by_label("Тема")).to_have_value(topic)
 
 
 def test_back_after_a_refused_form_asks_for_nothing(visitor: Any, family: Any) -> None:

@@ -49,7 +49,7 @@ def test_a_table_from_word_is_offered_in_a_lesson_and_one_key_takes_it(visitor: 
     plan = page.url
     try:
         expect(page.locator(".plan-shortage")).to_contain_text("не хватает")
-        page.locator("main").get_by_role("link", name="Журнал", exact=True).click()
+        page.locator("main").get_by_role("link", name="Уроки", exact=True).click()
         while page.locator("[name=topic]").input_value():
             with page.expect_navigation():
                 page.locator("a[rel=next]").click()

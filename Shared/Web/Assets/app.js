@@ -336,7 +336,7 @@ for (const book of document.querySelectorAll("[data-grid]")) {
   // Where it stands among the others, for at an edge it stays in view; a wide screen shows what comes after it too.
   const show = () => {
     const end = before.offsetLeft - book.firstElementChild.offsetLeft + before.offsetWidth + open.offsetWidth, rest = book.scrollWidth - end;
-    book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, book.clientWidth / 7)) - book.clientWidth;
+    book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, book.clientWidth / 6)) - book.clientWidth;
   };
   // A press on a lesson that is not open leads to the same pupil's cell in it.
   if (book.dataset.grid === "lessons") book.addEventListener("click", (event) => {
@@ -349,10 +349,19 @@ for (const book of document.querySelectorAll("[data-grid]")) {
   // What was typed is saved on the way to another lesson: the page that comes back goes on, unless something was refused.
   const swapOnward = (next) => { try { const last = sessionStorage.onward; sessionStorage.onward = next; return last; } catch { return ""; } };
   const onward = swapOnward("");
-  if (onward && /[?&]saved=/.test(location.search)) location.replace(onward);
+  // Until the other lesson is there the table is dimmed and takes no keys: they would go into the lesson being left.
+  const setBusy = (isBusy) => book.setAttribute("aria-busy", isBusy);
+  addEventListener("pageshow", (event) => { if (event.persisted) setBusy(false); });
+  book.addEventListener("pointerdown", () => setBusy(false));
+  if (onward && /[?&]saved=/.test(location.search)) { setBusy(true); location.replace(onward); }
+  // A closed period has no button that saves.
+  if (!save && book.dataset.grid === "lessons") for (const cell of cells) cell.readOnly = true;
   const openLesson = (link, cell) => {
     link.hash = cell.closest("tr").querySelector("input[data-cell]").id;
+    if (!hasTyped(form)) setBusy(true);
     if (!save || !hasTyped(form)) return link.click();
+    if (!form.reportValidity()) return;
+    setBusy(true);
     swapOnward(link.href);
     form.requestSubmit(save);
   };
@@ -364,7 +373,10 @@ for (const book of document.querySelectorAll("[data-grid]")) {
       show();
       go(cell);
       // The browser puts the cell at the top of the window, where nobody sees the days above it.
-      if (cell) setTimeout(() => { for (const one of [open, cell]) one.scrollIntoView({ block: "nearest" }); });
+      if (cell) setTimeout(() => {
+        scrollTo(0, 0);
+        for (const one of [open, cell]) one.scrollIntoView({ block: "nearest" });
+      });
     }, { once: true });
   }
   // Cells copied from a spreadsheet fill the table downward and to the right. An empty one leaves what stands there.
@@ -387,8 +399,13 @@ for (const book of document.querySelectorAll("[data-grid]")) {
       if (event.key === "ArrowLeft" && event.target.matches("a[tabindex]")) go([...event.target.closest("tr").querySelectorAll("input[data-cell]")].pop());
       return;
     }
+    if (event.key === "Escape") setBusy(false);
+    if (book.getAttribute("aria-busy") === "true") return event.preventDefault();
     const { value, selectionStart, selectionEnd } = event.target;
-    const isAtEnd = selectionEnd === value.length && !event.shiftKey, isAtStart = selectionStart === 0 && !event.shiftKey;
+    // An arrow leaves a bare mark at once; through a comment it moves letter by letter.
+    const isBare = !/\s/.test(value);
+    const isAtEnd = (isBare || selectionEnd === value.length) && !event.shiftKey;
+    const isAtStart = (isBare || selectionStart === 0) && !event.shiftKey;
     const row = rows.find((one) => one.includes(event.target)), column = row.indexOf(event.target);
     const neighbours = {
       ArrowLeft: isAtStart && !column && before, ArrowRight: isAtEnd && !row[column + 1] && !event.ctrlKey && open?.nextElementSibling,
