@@ -21,6 +21,9 @@ struct ShopStanding: Equatable, Sendable {
         if !isEnabled { return .disabled }
         return isTest && !isTrial ? .test : nil
     }
+
+    /// Whether the shop takes a receipt of this mode. It refuses the whole payment otherwise.
+    func takes(_ mode: ReceiptMode) -> Bool { !makesOwnReceipts || mode == .fullPrepayment || mode == .fullPayment }
 }
 
 extension ShopStanding {

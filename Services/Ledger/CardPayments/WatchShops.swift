@@ -80,17 +80,27 @@ struct WatchShops: RepeatedWork {
         case .test: return "is a test shop, which takes no payments without acquirer.isTrial"
         case nil: break
         }
-        let differing: [Int] = try await database.rows(
+        let refused: [String] = ReceiptMode.allCases.filter { !standing.takes($0) }.map(\.rawValue)
+        let wrongModes: Int = try await schools(of: finding, where: "t.receipts and t.receipt_mode = any(\(refused))")
+        guard wrongModes == 0 else { return "refuses the receipts' payment mode of \(wrongModes) of its schools" }
+        let count: Int = try await schools(
+            of: finding, where: "coalesce(t.receipts, false) <> \(standing.makesReceipts)")
+        guard count > 0 else { return nil }
+        return standing.makesReceipts
+            ? "wants receipts, which are off at \(count) of its schools"
+            : "makes no receipts, which are on at \(count) of its schools"
+    }
+
+    /// Counts the schools that take cards through the shop and whose terms, `t`, meet the condition.
+    private func schools(of finding: Finding, where condition: SQL) async throws -> Int {
+        try await database.rows(
             """
             select count(*) from school_books b
             left join school_shop s on s.school_id = b.school_id left join card_terms t on t.school_id = b.school_id
             where coalesce(s.shop, \(shops?.installation?.number)) = \(finding.number) and coalesce(t.is_open, true)
-                and coalesce(t.receipts, false) <> \(standing.makesReceipts)
-            """, as: Int.self)
-        guard let count = differing.first, count > 0 else { return nil }
-        return standing.makesReceipts
-            ? "wants receipts, which are off at \(count) of its schools"
-            : "makes no receipts, which are on at \(count) of its schools"
+                and \(condition)
+            """, as: Int.self
+        ).first ?? 0
     }
 
     private func ask() async throws -> [Finding] {

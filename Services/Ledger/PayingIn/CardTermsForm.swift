@@ -52,10 +52,10 @@ struct CardTermsForm: Inputs {
         let reader: FormReader = try await visit.formReader()
         let (isOpen, receipts, fee) = try reader.read(inputs.isOpen, inputs.receipts, inputs.fee)
         let (taxSystem, vat, mode) = try reader.read(inputs.taxSystem, inputs.vat, inputs.mode)
-        let standing: ShopStanding? = try await database.read { try $0.schoolShop(of: school, among: shops)?.standing }
+        let standing: ShopStanding? = isOpen ? try await presentStanding(at: school, visit, database, shops) : nil
         var errors: FieldErrors = FieldErrors()
         if receipts, taxSystem == 0 { errors[inputs.taxSystem] = visit.tr("A receipt names the tax system.") }
-        if receipts, standing?.makesOwnReceipts == true, mode != .fullPrepayment, mode != .fullPayment {
+        if receipts, standing?.takes(mode) == false {
             errors[inputs.mode] = visit.tr("YooKassa's own receipts take only full prepayment or full settlement.")
         }
         try errors.throwIfAny()
@@ -70,5 +70,19 @@ struct CardTermsForm: Inputs {
             try tx.set(terms, of: school, at: visit.now)
         }
         return .seeOther(PayingInPage.savedAddress)
+    }
+
+    /// Asks the acquirer, since receipts are switched on in the shop and here within the same minutes. If it is
+    /// silent, its last answer holds.
+    private static func presentStanding(
+        at school: UUID, _ visit: Visit, _ database: Database, _ shops: CardShops?
+    ) async throws -> ShopStanding? {
+        let shop: CardShop? = try await database.read { try shops?.shop(ofSchool: school, in: $0) }
+        guard let shop else { return nil }
+        let told: ShopStanding? = try? await ShopStanding(asking: shop.acquirer)
+        return try await database.transaction { tx in
+            if let told { try tx.note(told, ofShop: shop.number, askedAt: visit.now) }
+            return try tx.standing(ofShop: shop.number)
+        }
     }
 }

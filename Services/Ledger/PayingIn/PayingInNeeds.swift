@@ -19,8 +19,10 @@ enum PayingInNeeds {
     private static func missing(
         at school: UUID, _ shops: CardShops?, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> String? {
-        if try tx.cardTerms(of: school).isOpen, let shop: SchoolShop = try tx.schoolShop(of: school, among: shops) {
-            return shop.trouble.map { visit.words($0) }
+        let terms: CardTerms = try tx.cardTerms(of: school)
+        if terms.isOpen, let shop: SchoolShop = try tx.schoolShop(of: school, among: shops) {
+            if let trouble = shop.trouble { return visit.words(trouble) }
+            return terms.receipts && shop.standing?.takes(terms.receiptMode) == false ? visit.refusedReceiptMode : nil
         }
         guard try tx.bankDetails(of: school) == nil else { return nil }
         return visit.tr("Families cannot pay yet: connect a shop, or enter the details for a transfer.")

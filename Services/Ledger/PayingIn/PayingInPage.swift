@@ -62,6 +62,9 @@ extension PayingInPage {
                     ? visit.tr("Receipts are on here and off in the shop, so none is made.")
                     : visit.tr("Receipts are on in the shop and off here, so it may refuse payments."))
         }
+        if terms.receipts, shop?.standing?.takes(terms.receiptMode) == false {
+            warnings.append(visit.refusedReceiptMode)
+        }
         if terms.fee > 0 { warnings.append(visit.feeWarning) }
         let sentences: [String] = [
             terms.receipts ? visit.tr("Receipts are made.") : visit.tr("No receipts are made."),
@@ -91,6 +94,10 @@ extension PayingInPage {
 extension Visit {
     var feeWarning: String {
         tr("A seller may not pass the bank's fee on to the payer (law on consumers' rights, art. 16.1, p. 4).")
+    }
+
+    var refusedReceiptMode: String {
+        tr("The shop refuses every payment: choose full prepayment as the receipts' kind of settlement.")
     }
 
     func state(of shop: SchoolShop?) -> String {

@@ -21,7 +21,7 @@ extension Visit {
     func howLongItLasts(_ account: Account, purchases: [MoneyForecast.Purchase]) -> String? {
         var sentences: [String] = []
         if account.balance < .zero {
-            sentences.append(tr("The account is in debt: lunches were given out without a connection. The next top-up covers it."))
+            sentences.append(tr("The account is in debt. The next top-up covers it."))
         } else if account.balance == .zero {
             sentences.append(tr("The account is empty."))
         } else if !account.isOpen {

@@ -252,6 +252,26 @@ import Testing
         }
     }
 
+    @Test("Receipts of a mode that the shop refuses are named, whichever side was set up first")
+    func refusedMode() async throws {
+        try await story { scene in
+            let accountant = try await scene.cabinet.accountant()
+            let number: String = try #require(try await scene.connectShop()["shop"])
+            var terms = ["open": "yes", "receipts": "yes", "tax-system": "2", "vat": "1", "mode": "advance"]
+            #expect(try await accountant.post(scene.root + "/terms", terms).status == .seeOther)
+            _ = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "register": "own"}"#)
+            let faults: [String] = try await scene.watch.report().faults
+            #expect(faults == ["shop \(number) refuses the receipts' payment mode of 1 of its schools"])
+            // No round has asked the acquirer since: the form does.
+            #expect(try await accountant.post(scene.root + "/terms", terms).status == .unprocessableContent)
+            #expect(try await accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
+            terms["mode"] = "full_prepayment"
+            #expect(try await accountant.post(scene.root + "/terms", terms).status == .seeOther)
+            #expect(try await !accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
+            #expect(try await scene.watch.report().faults.isEmpty)
+        }
+    }
+
     @Test("Money through СБП is not called a card's") func sbp() async throws {
         try await story { scene in
             let school = scene.school
