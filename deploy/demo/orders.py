@@ -1,10 +1,28 @@
-"""A few orders about pupils: first-graders admitted, a boy who came and went, a slip that was cancelled, and a line that waits."""
+"""The office's papers: a letterhead, a certificate of study, and a few orders about pupils.
+
+First-graders are admitted, a boy came and went, a slip was cancelled, and a line waits.
+"""
 
 import datetime
+import urllib.request
 
 from school import LISTS, Demo, rows
 
 GUEST = "Перелётов Артём Игоревич"
+LETTERHEAD = {
+    "authority": "Управление образования администрации городского округа Речной",
+    "name": "Муниципальное бюджетное общеобразовательное учреждение\n«Средняя общеобразовательная школа „Набережная“»",
+    "details": "г. Речной, ул. Набережная, д. 1, тел. +7 000 777-00-90",
+    "place": "г. Речной",
+}
+
+
+def issue_certificate(demo: Demo, curator: urllib.request.OpenerDirector, office: str, pupil: str) -> None:
+    """Not by `Demo.send`, which reads text: the answer is the PDF."""
+    address = demo.facts["address"]
+    form = urllib.request.Request(f"{address}{office}/pupils/{pupil}/study-certificates", b"", {"Origin": address})
+    with curator.open(form, timeout=60) as answer:
+        answer.read()
 
 
 def write(demo: Demo) -> str:
@@ -28,8 +46,15 @@ def write(demo: Demo) -> str:
             "surname": pupil["surname"], "given": pupil["given_name"], "patronymic": pupil["patronymic"],
             "gender": "male" if pupil["gender"] == "m" else "female", "since": day(0)})
     office = f"/identity/schools/{school}"
+    # Before the orders, which keep the letterhead of their day. An earlier version has none.
+    has_letterhead = demo.ask("select to_regclass('identity.school_wording') is not null") == [["t"]]
+    if has_letterhead:
+        demo.send(curator, f"{office}/letterhead", LETTERHEAD)
     waiting = [line["id"] for line in demo.send(curator, f"{office}/waiting-lines")["lines"]]
     demo.send(curator, f"{office}/waiting-lines", {"line": waiting[:3], "order": "101-у", "signed": day(-4)})
+    if has_letterhead:
+        admitted = demo.ask(f"select person_id from identity.order_line where id = '{waiting[0]}'")[0][0]
+        issue_certificate(demo, curator, office, admitted)
 
     elder = next(pupil for pupil in reversed(pupils) if pupil["class"].startswith("8"))
     person, _, eighth = place(elder)

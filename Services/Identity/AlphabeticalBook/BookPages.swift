@@ -40,8 +40,10 @@ struct BookPage: Page {
         (title, self.school, back, action) = (visit.tr("Alphabetical book"), school.name, school.orders, school.book)
         let known = try tx.rows(
             """
-            select letter, bool_and(is_provisional) from book_entry where school_id = \(school.id) and person_id is not null
-            group by letter order by \(SQL.nameOrder(text: "letter"))
+            select x.letter, bool_and(b.is_provisional) from book_entry b join person p on p.id = b.person_id
+                cross join lateral (select distinct unnest(\(Self.lettersOfEntry))) x (letter)
+            where b.school_id = \(school.id) and x.letter is not null
+            group by x.letter order by \(SQL.nameOrder(text: "x.letter"))
             """, as: String.self, Bool.self)
         isProvisional = !known.isEmpty && known.allSatisfy(\.1)
         let text = visit.query(Self.search) ?? ""
@@ -53,7 +55,8 @@ struct BookPage: Page {
                 let address = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": one])
                 return LinkRow.Link(one, address, isCurrent: one == letter)
             })
-        let meant: SQL = text.isEmpty ? "b.letter = \(letter)" : Self.condition(text, at: school.id)
+        let meant: SQL =
+            text.isEmpty ? "\(letter) = any(\(Self.lettersOfEntry))" : Self.condition(text, at: school.id)
         let found = try BookEntry.all(of: school.id, where: meant, in: tx)
         let shown = text.isEmpty ? found : Array(found.prefix(Self.limit))
         if shown.count < found.count {
@@ -78,6 +81,14 @@ struct BookPage: Page {
                 title: visit.tr("Load old numbers and addresses"),
                 address: Routes.address("/identity/schools/{school}/book-lists", school.id)),
         ]
+    }
+
+    /// The letters under which the entry `b` of the pupil `p` stands: that of its number, and that of a new surname.
+    private static var lettersOfEntry: SQL {
+        """
+        array[b.letter, (select upper(substring(p.search_name collate "und-x-icu" from '[[:alpha:]]')) collate "default"
+            from former_name f where f.person_id = p.id and b.school_id = any(f.school_ids) limit 1)]
+        """
     }
 
     /// Returns the SQL condition that searches by a file number, with or without its letter, or by words of a name.

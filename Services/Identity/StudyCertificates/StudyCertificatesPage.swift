@@ -93,7 +93,11 @@ struct StudyCertificatesPage: FormPage {
         try tx.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter, r.asked_on,
-                \(FormerNames.listed(at: [school])) as former_names
+                \(FormerNames.listed(at: [school])) as former_names,
+                (select c.number || '/' || c.year from study_certificate c
+                    where c.person_id = p.id and c.school_id = \(school)
+                        and c.issued_on >= coalesce(r.asked_on, \(visit.today))
+                    order by c.year desc, c.number desc limit 1) as issued
             from \(source) join person p on p.id = u.person_id join class k on k.id = u.class_id
             order by r.asked_on, \(SQL.nameOrder(of: "p")), p.id
             """
@@ -103,6 +107,7 @@ struct StudyCertificatesPage: FormPage {
             let details: [String?] = try [
                 row.optionalClassName()?.text, row["birth_on", as: Day?.self].map(visit.fullDate),
                 visit.formerly(row["former_names"]), asked.map { visit.tr("ordered on %@", visit.format.date($0)) },
+                row["issued", as: String?.self].map { visit.tr("issued under № %@", $0) },
             ]
             let ready = Routes.address("/identity/schools/{school}/pupils/{pupil}/study-certificates/ready", school, id)
             return try Pupil(

@@ -45,6 +45,8 @@ struct SchoolSearchPage: Page {
     let back: String
     let search: SchoolSearchForm
     let parts: [Part]
+    /// The same search in the alphabetical book, which knows former names and leads to pupils' cards.
+    let book: String?
 }
 
 extension SchoolSearchPage {
@@ -65,6 +67,12 @@ extension SchoolSearchPage {
         title = visit.tr("Search in the school")
         back = SchoolTodayPage.address(school)
         search = SchoolSearchForm(school, typed: typed)
+        let kept: [SchoolRecord] = try await database.read {
+            try Directory.schools(of: visit.viewer, .keepOrders, in: $0)
+        }
+        book = kept.first { $0.id == school }.map {
+            Routes.address("/identity/schools/{school}/alphabetical-book", $0.id, query: ["q": typed])
+        }
         parts = found.compactMap { title, rows in
             FoldedList(rows, shown: Self.maximumShown / found.count, visit).map { Part(title: title, count: rows.count, list: $0) }
         }

@@ -32,7 +32,8 @@ struct Awaited: Encodable, Sendable {
         let consents = own.prefix(1).map { first in
             Line(
                 child: nil, text: visit.tr("Letters need a consent"),
-                detail: visit.tr("to data processing: %@", own.map(\.person).joined(separator: ", ")), action: visit.tr("Decide"),
+                detail: visit.tr("to data processing: %@", own.map(\.person).joined(separator: ", ")),
+                action: visit.tr("Open the consents"),
                 address: first.href)
         }
         let ofParents = missing.filter { !$0.mayDecide }.map {

@@ -62,6 +62,10 @@ import Testing
                 ).body
                 #expect(found.contains("Громова Анна") && found.contains("ранее: Ветрова Анна Михайловна"), "\(page)")
             }
+            for letter in ["%D0%92", "%D0%93"] {
+                let address: String = "\(office.path)/alphabetical-book?letter=\(letter)"
+                #expect(try await office.browser.get(address).body.contains("Громова Анна"), "\(letter)")
+            }
 
             #expect(try await office.browser.post(order + "/names").status == .seeOther)
             let renewed: String = try await office.printed(papers[0])

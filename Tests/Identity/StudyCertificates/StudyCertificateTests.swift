@@ -83,6 +83,7 @@ extension Office {
             #expect(try await curator.post(ready).status == .conflict)
             let pdf: String = try await office.issue(to: "P1")
             #expect(try await mother.get(pdf).status == .notFound)
+            #expect(try await curator.get("\(office.path)/study-certificates").body.contains("выдана под"))
             #expect(try await school.said(StudyCertificateReady.name) == 0)
             for _ in 1...2 { #expect(try await curator.post(ready).status == .seeOther) }
             #expect(try await school.said(StudyCertificateReady.name) == 1)

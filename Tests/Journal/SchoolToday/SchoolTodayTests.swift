@@ -173,6 +173,7 @@ import Web
             #expect(try await found("ветрова") == ["Ветрова Анна Петровна"])
             #expect(try await found("Маша бел") == ["Белова Маша"])
             #expect(try await found("<b>нет") == [])
+            #expect(try await Self.text(head, root + "/search?q=none").contains("/alphabetical-book?q=none"))
             let page = try await Self.text(head, root + "/today")
             #expect(page.firstMatch(of: /href="[^"]*\/search\?q=[^"]*" title="7 «Б» Английский язык/) != nil)
         }
