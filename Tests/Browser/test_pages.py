@@ -127,8 +127,6 @@ MEASURES = f"""async () => {{
     const root = document.documentElement;
     root.offsetHeight;
     await document.fonts.ready;
-    // Scripts hear of a new width with the next frame.
-    await new Promise(requestAnimationFrame);
     const measures = [innerWidth, root.scrollHeight, root.scrollWidth - root.clientWidth, ({CHECKS})()];
     // Puts the keyboard where it is when a page has just been loaded.
     scrollTo(0, 0);
