@@ -62,7 +62,8 @@ def button(page, start):
 
 
 def cash_sales(demo):
-    return int(demo.ask("select count(*) from canteen.cash_sale where undone_at is null")[0][0])
+    [[count]] = demo.ask(f"select count(*) from canteen.cash_sale where undone_at is null and school_id = ({NAMED})")
+    return int(count)
 
 
 def test_a_cashier_serves_thirty_children_a_teacher_and_a_child_with_coins(visitor, demo):
@@ -124,7 +125,9 @@ def test_a_cashier_serves_thirty_children_a_teacher_and_a_child_with_coins(visit
 
     page = cashier.go("/canteen/till/shift")
     [[taken]] = demo.ask(f"""
-        select sum(amount_kopecks) from canteen.cash_sale where day = '{demo.today}' and undone_at is null""")
+        select sum(amount_kopecks) from canteen.cash_sale
+        where day = '{demo.today}' and undone_at is null
+            and sold_by = (select sold_by from canteen.sale where person_id = '{teacher[0]}')""")
     page.get_by_label("Размен в начале смены").fill("500")
     page.get_by_label("Сейчас в ящике").fill(f"{500 + int(taken) / 100:.2f}")
     submit(page, "Записать пересчёт")
@@ -208,3 +211,51 @@ def test_scans_cash_and_undoings_go_on_without_a_network(visitor, demo):
     wait_for(lambda: [state(child) for child in (earlier, slip, eater)] == ends, "all three have ended")
     assert cash_sales(demo) == before + 1
     cashier.complaints[:] = [said for said in cashier.complaints if "net::ERR" not in said]
+
+
+@pytest.mark.parametrize("is_offline", [False, True], ids=["online", "offline"])
+def test_too_little_cash_is_typed_anew_and_buys_one_portion(visitor, demo, is_offline):
+    page = opened(visitor("cashier"))
+    if is_offline:
+        page.evaluate("dispatchEvent(new Event('offline'))")
+    page.locator("[data-guest]:visible").click()
+    expect(page.locator(".tile:focus")).to_be_visible()
+    button(page, "Чай с лимоном").click()
+    page.keyboard.press("F2")
+    page.keyboard.type("1")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("alert").filter(has_text="Наличных не хватает")).to_be_visible()
+    expect(page.locator("[data-given]:visible")).to_be_focused()
+    page.keyboard.type("50")
+    expect(page.locator("[data-given]:visible")).to_have_value("50")
+    expect(page.locator(".after:visible")).to_contain_text("Сдача")
+    expect(button(page, "Чай с лимоном")).to_contain_text("×1")
+
+
+def test_a_card_right_behind_an_unknown_one_asks(visitor, demo):
+    """Or the child with the unknown card would walk off behind the next child's «paid»."""
+    [(_, surname, card)] = hungry(demo, 1)
+    page = opened(visitor("cashier"))
+    switch_on(page)
+    # The clock stands, so the card is right behind however slow the machine is.
+    page.evaluate("() => { const moment = Date.now(); Date.now = () => moment; }")
+    read(page, "04AABBCCDD")
+    expect(page.locator("[data-till] .wrong")).to_be_visible()
+    read(page, card)
+    question = page.get_by_role("dialog")
+    expect(question).to_contain_text("такой карты ни у кого нет")
+    question.get_by_role("button", name="Сбросить и принять новую карту").click()
+    expect(page.locator("[data-paid]")).to_contain_text(surname)
+
+
+def test_a_card_that_is_read_while_a_bill_is_dropped_is_whole(visitor, demo):
+    first, second = hungry(demo, 2)
+    page = opened(visitor("cashier"))
+    read(page, first[2])
+    expect(page.locator(".tile:focus")).to_be_visible()
+    page.keyboard.press("Escape")
+    page.keyboard.type(second[2][:4])
+    expect(page.locator("[data-bill]")).to_have_count(0)
+    page.keyboard.type(second[2][4:])
+    page.keyboard.press("Enter")
+    expect(page.locator(".buyer h2:visible")).to_contain_text(second[1])

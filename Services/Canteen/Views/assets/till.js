@@ -77,15 +77,16 @@
     scannedMeal();
   }
 
-  // Cards are served one after another. None drops an unpaid bill unasked, or a refusal that came while it waited.
+  // Cards are served one after another. None drops an unpaid bill unasked, or a refusal that nobody had the time to see.
   const question = document.querySelector("[data-question]");
-  let turn = Promise.resolve(), cardsWaiting = 0, asked, lastRead = {};
+  let turn = Promise.resolve(), cardsWaiting = 0, answeredAt = 0, asked, lastRead = {};
   const inTurn = (work) => {
     cardsWaiting += 1;
-    turn = turn.then(work).catch(console.error).then(() => { cardsWaiting -= 1; });
+    turn = turn.then(work).catch(console.error).then(() => { cardsWaiting -= 1; answeredAt = Date.now(); });
   };
   function admit(text) {
-    const isBehind = cardsWaiting > 0, meal = scannedMeal(), isSame = text === lastRead.text;
+    const isBehind = cardsWaiting > 0 || Date.now() - answeredAt < 2000;
+    const meal = scannedMeal(), isSame = text === lastRead.text;
     // A card that lingers at the reader is read again.
     if (!text || (meal && isSame && Date.now() - lastRead.at < 3000)) return;
     lastRead = { text, at: Date.now() };
@@ -181,7 +182,7 @@
       refusal: () => brief(online.querySelector(".notice--alarm, .wrong")),
       card: () => online.querySelector("[data-bill]").elements.card.value,
       look: (card, meal) => (meal ? scan(card, meal) : visit(card)),
-      next: () => location.assign("/canteen/till"),
+      next: () => inTurn(clear),
     };
     wire(online);
   }
@@ -205,6 +206,19 @@
     if ((!page || !away.hidden) && local) return local.takeOver(body);
     const fresh = page?.querySelector("[data-till]");
     if (!fresh) return visit(card);
+    show(fresh);
+  }
+  // Drops the bill, in the open page too.
+  async function clear() {
+    online.querySelector("[data-card] input").focus();
+    const asking = fetch("/canteen/till", { headers: { accept: "text/html" }, signal: AbortSignal.timeout(8000) });
+    const text = await asking.then((answer) => answer.text()).catch(() => "");
+    const fresh = new DOMParser().parseFromString(text, "text/html").querySelector("[data-till]");
+    if (!away.hidden) return;
+    if (fresh) show(fresh);
+    else location.assign("/canteen/till");
+  }
+  function show(fresh) {
     const begun = online.querySelector("[data-card] input").value;
     online.replaceChildren(...fresh.childNodes);
     online.className = fresh.className;
@@ -265,7 +279,10 @@
     bill.querySelector("[data-given]").addEventListener("input", () => count(false));
     server.less = (tile) => change(document.getElementById(tile.dataset.add), -1);
     count(false);
-    tiles[0]?.focus();
+    // Cash that was refused is typed anew: on a tile, the Enter behind the sum would add a portion.
+    const given = bill.querySelector("[data-given]");
+    (given.value ? given : tiles[0])?.focus();
+    if (given.value) given.select();
   }
 
   // Sales that wait: written through to the disk before the child gets his plate.
@@ -667,7 +684,11 @@
       const sum = total(), items = [...bill].filter(([, quantity]) => quantity).map(([item, quantity]) => ({ item, quantity })).sort((a, b) => (a.item < b.item ? -1 : 1));
       const isCash = way === "cash", given = givenIn(part("sell")) ?? sum;
       wanted = way;
-      if (isCash && !(given >= sum)) return tell("refused", Number.isNaN(given) ? words.noSum : `${words.tooLittle} ${money(sum)}.`);
+      if (isCash && !(given >= sum)) {
+        part("given").focus();
+        part("given").select();
+        return tell("refused", Number.isNaN(given) ? words.noSum : `${words.tooLittle} ${money(sum)}.`);
+      }
       if (!isCash && due() > Math.max(0, free() + supply.lend)) return tell("refused", `${words.money} ${money(Math.max(0, free()))}.`);
       if (!isCash && due() > Math.max(0, limitLeft())) return tell("refused", `${words.limit} ${money(Math.max(0, limitLeft()))}.`);
       const meals = billed().map((one) => one.meal).filter(Boolean), repeated = meals.filter((meal) => had.has(meal) && !seconds.has(meal));
