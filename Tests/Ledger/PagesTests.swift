@@ -86,6 +86,13 @@ struct Cabinet: Sendable {
         return Browser(client, cookies: [SessionToken.cookie: try await keys.sign(token, kid: JWKIdentifier(string: keyID.text))])
     }
 
+    /// Tells the directory of the school, without which routes about a school do not find it.
+    func introduceSchool() async throws {
+        let told = SchoolChanged(
+            schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
+        try await school.database.transaction { try Directory.apply([Told(told)], in: $0) }
+    }
+
     func mother(language: String = "ru") async throws -> Browser {
         try await reader(
             school.mother,

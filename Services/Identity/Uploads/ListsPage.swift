@@ -252,15 +252,20 @@ struct ListPage: Page {
                 doubtful, "%d row names the child by its number alone: I have checked that it is this parent's child",
                 "%d rows name the children by their numbers alone: I have checked that they are these parents' children")
         isTrustTicked = form.reader?[UploadInputs.loading.trustsNumbers] ?? false
-        let postsAddress: String = Routes.address(
-            "/identity/schools/{school}/lists/{upload}/posts", school.id, upload.id)
-        let asksPosts: Bool = tried != nil && visit.sections.contains("staff")
-        posts = asksPosts ? UnknownPosts(in: roster, at: school.id).question(sentTo: postsAddress, visit) : nil
+        posts = tried == nil ? nil : Self.posts(in: roster, of: upload, at: school.id, visit)
         hasOldMenu = isDone && !roster.pupils.isEmpty && !visit.sections.contains("consents")
         mayTake = !isDone && (sums.contains { $0.added + $0.changed > 0 } || others + doubtful > 0 || leaving != nil)
     }
 
     static let shownLines = 40
+
+    private static func posts(
+        in roster: Roster, of upload: ListUpload, at school: UUID, _ visit: Visit
+    ) -> UnknownPosts.Question? {
+        guard visit.sections.contains("staff") else { return nil }
+        let address: String = Routes.address("/identity/schools/{school}/lists/{upload}/posts", school, upload.id)
+        return UnknownPosts(in: roster, at: school).question(sentTo: address, visit)
+    }
 
     /// Returns the kinds of the list's tables, each with its number of rows.
     private static func kinds(in roster: Roster, _ visit: Visit) -> String {

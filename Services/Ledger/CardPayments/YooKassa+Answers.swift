@@ -102,7 +102,7 @@ extension YooKassa {
         let status: String
         let payment_id: String?
         let refund_id: String?
-        let settlements: [Settlement]?
+        let settlements: [ReceiptSettlement]?
 
         var told: AcquirerReceipt {
             AcquirerReceipt(

@@ -80,7 +80,7 @@ extension YooKassa {
         }
     }
 
-    struct Settlement: Codable, Sendable {
+    struct ReceiptSettlement: Codable, Sendable {
         let type: String
         let amount: Amount
     }
@@ -93,7 +93,7 @@ extension YooKassa {
         let customer: Customer
         let tax_system_code: Int
         let items: [Item]
-        let settlements: [Settlement]
+        let settlements: [ReceiptSettlement]
 
         init(_ offset: AdvanceOffset) {
             payment_id = offset.payment
@@ -105,7 +105,7 @@ extension YooKassa {
                     vat_code: offset.receipt.vat, payment_mode: .fullPayment, payment_subject: "service",
                     measure: "piece")
             ]
-            settlements = [Settlement(type: "prepayment", amount: Amount(offset.amount))]
+            settlements = [ReceiptSettlement(type: "prepayment", amount: Amount(offset.amount))]
         }
     }
 }

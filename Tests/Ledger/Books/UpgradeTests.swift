@@ -26,8 +26,9 @@ private let before = LedgerService.migrations.map { series in
     @Test("BY-02, AC-05, AC-12: charges of before are read, refunded, taken back and counted beside new ones", arguments: Seeds.of(UInt64(1)...4))
     func booksGoOn(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
-        // Today's program, which opens the accounts, asks when their pupils left.
-        try await school.database.execute("alter table meals_account add column left_on date")
+        // Today's program, which opens the accounts, asks when their pupils left, and whether they are the staff's.
+        try await school.database.execute(
+            "alter table meals_account add column left_on date, add column is_staff boolean not null default false")
         try await school.open()
         try await school.database.execute("alter table meals_account drop column left_on")
         for child in school.children {
@@ -75,6 +76,7 @@ private let before = LedgerService.migrations.map { series in
         }
         let old = paid.count
 
+        try await school.database.execute("alter table meals_account drop column is_staff")
         try await Migrations.apply(LedgerService.migrations, to: school.database)
         #expect(try await school.firstDifference() == nil)
         let later = school.now.addingTimeInterval(60)

@@ -107,6 +107,7 @@ import Testing
     @Test("AC-02: the school that was paid enters a chargeback once, also after the pupil has moved")
     func chargeback() async throws {
         try await Cabinet.story(school) { cabinet in
+            try await cabinet.introduceSchool()
             try await shop.set(CardTerms(fee: 200))
             let payment: UUID = try await shop.pay(100, fee: 2)
             try await school.decide([school.charge(school.masha, 30)])
@@ -135,6 +136,7 @@ import Testing
     @Test("AC-02: a refused refund says why in the accountant's words")
     func refusalInWords() async throws {
         try await Cabinet.story(school) { cabinet in
+            try await cabinet.introduceSchool()
             let payment: UUID = try await shop.pay(100)
             await shop.acquirer.refunds(takeTime: true)
             let refund: UUID = try await shop.askRefund(30, of: payment)

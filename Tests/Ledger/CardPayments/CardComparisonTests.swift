@@ -113,6 +113,7 @@ import Testing
     func pages() async throws {
         let emulator = try await Emulator()
         try await Cabinet.story(school, settings: emulator.settings) { cabinet in
+            try await cabinet.introduceSchool()
             let accountant = try await cabinet.accountant()
             let page: String = "/ledger/schools/\(school.school.text)/card-differences"
             #expect(try await accountant.get("/ledger/desk/cards").body.contains(page))

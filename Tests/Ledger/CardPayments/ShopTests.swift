@@ -60,6 +60,7 @@ import Testing
         let settle: SettleCardPayment = try #require(LedgerService.settle(parts))
         let watch: WatchShops = LedgerService.watchShops(parts)
         try await Cabinet.story(school, settings: settings) {
+            try await $0.introduceSchool()
             try await tell(Scene(cabinet: $0, emulator: emulator, settle: settle, watch: watch))
         }
     }

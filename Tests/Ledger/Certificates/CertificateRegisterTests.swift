@@ -235,6 +235,7 @@ private let beforeRegister = LedgerService.migrations.map { series in
 
     @Test("CE-2: entered certificates, caps, Regulations and chosen programmes are all there after the upgrade, and are published")
     func upgrade() async throws {
+        try await school.database.execute("alter table meals_account add column is_staff boolean not null default false")
         try await school.open()
         let masha = school.masha
         let egor = school.egor
@@ -254,6 +255,7 @@ private let beforeRegister = LedgerService.migrations.map { series in
         try await school.database.execute("insert into chosen_programme values (\(egor), 2026, '2026-09-01')")
         try await school.database.execute("insert into certificate_cap values (\(id), 2026, \(id), \(now))")
         try await school.database.execute("insert into certificate_regulation values (\(id), 'Положение', 'Центр', \(id), \(now))")
+        try await school.database.execute("alter table meals_account drop column is_staff")
         try await Migrations.apply(LedgerService.migrations, to: school.database)
         // By a copy of the earlier version that still runs.
         try await enter(timur, 2026, "0700000001")
