@@ -45,6 +45,8 @@ struct GroupsPage: Page {
         let subject: Field
         let classes: [ClassBox]
         let wrongClasses: String?
+        /// Whether the form came back refused, and so stands unfolded.
+        let isRefused: Bool
     }
 
     static let template = "groups/index"
@@ -110,7 +112,7 @@ extension GroupsPage {
                 subject: form.field(inputs.subject, id: "subject-\(school.id.text)").askingAboutSpelling,
                 classes: read.classes.filter { $0.schoolID == school.id }.map {
                     ClassBox(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id))
-                }, wrongClasses: form.errors[inputs.classes])
+                }, wrongClasses: form.errors[inputs.classes], isRefused: school.id == sentTo)
         }
         hasFoundings = !foundings.isEmpty
     }
