@@ -60,7 +60,7 @@ enum WhatIsKept {
             "cash_sale", about: ["person_id"], merely: ["sold_by"], hides: ["basket", "portions"], isForGuardians: true,
             .kept("A sale is a document of the school's books; it names nobody.")),
         KeptTable(
-            "drawer_count", about: [], merely: ["cashier_id"],
+            "drawer_count", about: [], merely: ["counted_by"],
             .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("child_bans", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable(

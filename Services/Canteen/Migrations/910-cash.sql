@@ -31,12 +31,12 @@ create index cash_sale_of_cashier on cash_sale (sold_by, sold_at);
 create table drawer_count (
     school_id uuid not null,
     day date not null,
-    cashier_id uuid not null,
+    counted_by uuid not null,
     -- The change with which the shift began.
     float_kopecks bigint not null constraint drawer_float_not_negative check (float_kopecks >= 0),
     counted_kopecks bigint not null constraint drawer_counted_not_negative check (counted_kopecks >= 0),
     counted_at timestamptz not null,
-    primary key (school_id, day, cashier_id)
+    primary key (school_id, day, counted_by)
 );
 
 -- The day's cash sales in Ledger's books; null while Ledger does not say it.

@@ -18,9 +18,9 @@ struct Drawer: Sendable, Equatable {
         func save(at school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
             try transaction.execute(
                 """
-                insert into drawer_count (school_id, day, cashier_id, float_kopecks, counted_kopecks, counted_at)
+                insert into drawer_count (school_id, day, counted_by, float_kopecks, counted_kopecks, counted_at)
                 values (\(school), \(day), \(cashier), \(float), \(counted), \(countedAt))
-                on conflict (school_id, day, cashier_id) do update set float_kopecks = excluded.float_kopecks,
+                on conflict (school_id, day, counted_by) do update set float_kopecks = excluded.float_kopecks,
                     counted_kopecks = excluded.counted_kopecks, counted_at = excluded.counted_at
                 """)
         }
@@ -49,12 +49,12 @@ struct Drawer: Sendable, Equatable {
         let sales: [CashSale] = try CashSale.all(at: school, on: day, in: transaction)
         let counts: [Count] = try transaction.records(
             """
-            select cashier_id, float_kopecks, counted_kopecks, counted_at from drawer_count
+            select counted_by, float_kopecks, counted_kopecks, counted_at from drawer_count
             where school_id = \(school) and day = \(day)
             """
         ) { row in
             try Count(
-                cashier: row["cashier_id"], float: row["float_kopecks"], counted: row["counted_kopecks"],
+                cashier: row["counted_by"], float: row["float_kopecks"], counted: row["counted_kopecks"],
                 countedAt: row["counted_at"])
         }
         return Set(sales.map(\.soldBy) + counts.map(\.cashier)).sorted().map { cashier in
