@@ -27,6 +27,13 @@ import Testing
             school, database in
             school.things = try await World.OfIdentity.settle(school.world, in: database).things
             try await school.employ(in: database)
+            try await database.execute(
+                """
+                insert into former_name (person_id, changed_at, surname, given_name, search_name, school_ids)
+                values (\(school.world.child), now(), 'Тайнова', 'Секретина', 'тайнова секретина', \([school.world.school]))
+                """)
+            // The walk types other schools' identifiers into names, and the search would rightly find them as former ones.
+            try await database.execute("alter table person disable trigger person_changes_name")
         }
     }
     @Test("BY-10: another school at Ledger", .database(LedgerService.migrations)) func ledger() async throws {
