@@ -173,7 +173,7 @@ def register(page: Page, address: str, name: str, second_step: Callable[[Page], 
     page.locator("main button").last.click()
     if second_step:
         second_step(page)
-    page.wait_for_url("**/identity/profile/confirmation*")
+    page.wait_for_url(re.compile("/identity/profile/confirmation"))
 
 
 def need(page: Page, title: str) -> None:

@@ -10,7 +10,8 @@ from playwright.sync_api import expect
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_an_achievement_counts_as_soon_as_a_teacher_has_confirmed_it(visitor, demo, guardian, family, teacher_of, size):
     """PF-01 to PF-12: by the menu to the form, with a file; the next round is filled in its cell; a stranger's child is not found."""
-    parent = guardian()
+    parent = guardian(where="not exists (select from identity.guardianship g"
+                            " join journal.achievement a on a.person_id = g.child_id where g.guardian_id = p.id)")
     child = parent.children[0]
     mother = visitor(size=size)
     sign_in(mother.page, parent.login, PASSWORD)

@@ -165,7 +165,7 @@ def test_registration_by_code_with_two_children(visitor, demo):
     for box in page.locator("input[name$='-consent']").all():
         box.check()
     page.locator("main button").last.click()
-    page.wait_for_url("**/identity/profile/confirmation*")
+    page.wait_for_url(re.compile("/identity/profile/confirmation"))
     # She is signed in. Both children are hers as soon as all services know of it.
     wait_for(lambda: page.goto("/").status == 200, "the family's home")
     expect(page.locator("main article")).to_have_count(2)

@@ -36,17 +36,20 @@ struct PeoplePage: Page {
     let people: [Person]
     /// For whoever may switch the modules of a school (SC-03).
     let modules: String?
-    /// For curators, once two accounts have been merged.
+    /// For curators.
     let merged: String?
+    /// The same once two accounts have been merged: only then does the page link to it.
+    let mergings: String?
     /// Whether the reader's menu is from before the school had classes.
     let hasOldMenu: Bool
 
     init(
         _ visit: Visit, text: String, found: [FindPeople.Found], labels: ClassmateLabels, limit: Int,
-        schools: [School] = [], mayConnect: Bool = false, hasMergings: Bool = false
+        schools: [School] = [], mayConnect: Bool = false, isCurator: Bool = false, hasMergings: Bool = false
     ) {
         self.schools = schools
-        merged = hasMergings ? "/identity/mergings" : nil
+        merged = isCurator ? "/identity/mergings" : nil
+        mergings = hasMergings ? merged : nil
         hasOldMenu = schools.contains { !$0.isNew } && !visit.sections.contains("consents")
         title = visit.tr("People")
         modules = mayConnect ? "/identity/modules" : nil

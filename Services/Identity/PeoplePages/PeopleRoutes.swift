@@ -60,7 +60,7 @@ struct PeopleRoutes: Sendable {
                 let labels = try ClassmateLabels(of: found.filter { $0.kind == .pupil }.map(\.id), in: transaction)
                 return PeoplePage(
                     visit, text: text, found: found, labels: labels, limit: search.limit, schools: kept,
-                    mayConnect: mayConnect, hasMergings: hasMergings == true)
+                    mayConnect: mayConnect, isCurator: !curated.isEmpty, hasMergings: hasMergings == true)
             }
         }
         book.page("/identity/people/{person}", .keepOrders, about: Self.card) { visit in
