@@ -15,7 +15,7 @@ import Testing
     private static let staff: String = """
         ФИО;Должность
         Орлов Глеб Ильич;Учитель физики
-        Зуева Вера Львовна;Завхоз
+        Зуева Вера Львовна;Садовник
         Котова Нина Львовна;Буфетчица
 
         """
@@ -110,7 +110,7 @@ import Testing
             let preview: String = try await browser.get(address).body
             let names: [String] = preview.matches(of: /name="(role-[0-9a-f-]{36})"/).map { String($0.output.1) }
             try #require(names.count == 2)
-            #expect(preview.contains(">Завхоз</label>") && preview.contains("id=\"bad\""))
+            #expect(preview.contains(">Садовник</label>") && preview.contains("id=\"bad\""))
             #expect(try await browser.post(address + "/posts", [names[0]: "director"]).status == .unprocessableContent)
             let chosen: [String: String] = [names[0]: "employee", names[1]: "cashier"]
             #expect(try await browser.post(address + "/posts", chosen).location == address)
