@@ -88,8 +88,9 @@ def wait_for(layout: Layout, secrets: dict[str, str]):
         "PostgreSQL answers", 60, lambda: servers.postgres_answers(layout), layout.logs / "postgres.log")
     if not has_broker(layout):
         return
+    # A test may start a broker of its own while all the others keep both cores busy.
     servers.wait_until(
-        "RabbitMQ answers", 120, lambda: servers.broker_answers(layout, secrets["rabbitmq"]),
+        "RabbitMQ answers", 360, lambda: servers.broker_answers(layout, secrets["rabbitmq"]),
         layout.folder / "rabbitmq" / "log" / "node.log")
 
 
