@@ -31,6 +31,7 @@ final class Recalled: ReadMemory {
     var schools = Records<(record: SchoolRecord, hasEnded: Bool)>()
     var zones: [UUID: SchoolZone] = [:]
     var schoolDays: [UUID: SchoolDays] = [:]
+    var comingYears: Records<ComingClasses> = Records()
     /// By person: the rights of a viewer and whether this session of his has ended, without a place.
     private var viewers: [UUID: (session: UUID, known: Known)] = [:]
 

@@ -49,6 +49,31 @@ public struct PupilStep: Codable, Sendable, Hashable {
     }
 }
 
+/// Where a scheduled change will put pupils and class teachers, so that the new year can be prepared before its day.
+public struct ComingPlaces: Codable, Sendable, Hashable {
+    /// A person and his class in the new year.
+    public struct Place: Codable, Sendable, Hashable {
+        public let personID: UUID
+        /// Nil for a pupil who graduates or leaves.
+        public let classID: UUID?
+
+        public init(personID: UUID, classID: UUID?) {
+            self.personID = personID
+            self.classID = classID
+        }
+    }
+
+    /// Every pupil of the school, also those who stay where they are, and the newcomers.
+    public let pupils: [Place]
+    /// The class teachers, once for each class that they will lead.
+    public let teachers: [Place]
+
+    public init(pupils: [Place], teachers: [Place] = []) {
+        self.pupils = pupils
+        self.teachers = teachers
+    }
+}
+
 /// A school's change from one year to the next. The steps always point forwards, also when it is undone.
 public struct YearChangeChanged: VersionedEvent {
     public static let name = "identity.year-change.changed.v1"
@@ -68,12 +93,14 @@ public struct YearChangeChanged: VersionedEvent {
     public let classes: [ClassStep]
     /// The move of each pupil; empty until the change is applied.
     public let pupils: [PupilStep]
+    /// Nil unless it is scheduled, and from an Identity before 0.6.0.
+    public let coming: ComingPlaces?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         changeID: UUID, version: Int64, schoolID: UUID, year: Int, state: YearChangeState, timesApplied: Int = 0, day: Day? = nil,
-        classes: [ClassStep] = [], pupils: [PupilStep] = [], ended: Bool = false
+        classes: [ClassStep] = [], pupils: [PupilStep] = [], coming: ComingPlaces? = nil, ended: Bool = false
     ) {
         self.changeID = changeID
         self.version = version
@@ -84,6 +111,7 @@ public struct YearChangeChanged: VersionedEvent {
         self.day = day
         self.classes = classes
         self.pupils = pupils
+        self.coming = coming
         self.ended = ended
     }
 
@@ -93,7 +121,10 @@ public struct YearChangeChanged: VersionedEvent {
         YearChangeChanged(
             changeID: Example.yearChange, version: 4, schoolID: Example.school, year: 2026, state: .applied, timesApplied: 1,
             day: Example.lastDay + 80, classes: [ClassStep(fromClassID: Example.schoolClass, toClassID: Example.otherClass)],
-            pupils: [PupilStep(personID: Example.child, fromClassID: Example.schoolClass, toClassID: Example.otherClass, placeVersion: 8)])
+            pupils: [PupilStep(personID: Example.child, fromClassID: Example.schoolClass, toClassID: Example.otherClass, placeVersion: 8)],
+            coming: ComingPlaces(
+                pupils: [ComingPlaces.Place(personID: Example.child, classID: Example.otherClass)],
+                teachers: [ComingPlaces.Place(personID: Example.teacher, classID: Example.otherClass)]))
     }
 }
 

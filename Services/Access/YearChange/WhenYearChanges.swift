@@ -21,6 +21,7 @@ enum WhenYearChanges {
             "select version, state, times_applied from year_change where id = \(change.changeID) for update",
             as: Int64.self, String.self, Int.self)
         guard let (version, followed, times) = known, heard.version >= version else { return }
+        try Directory.noteComingYear(heard, in: tx)
         let part = try Directory.answer(to: heard, in: tx)
         let state = change.ended ? YearChangeState.prepared : change.state
         if part != nil, followed != state.rawValue || times != change.timesApplied {

@@ -22,6 +22,7 @@ enum WhenYearChanges {
                 "select version, application, first_applied_at from year_change where id = \(id) for update",
                 as: Int64.self, Int.self, Date?.self), heard.version >= version
         else { return }
+        try Directory.noteComingYear(heard, in: tx)
         let part = try Directory.answer(to: heard, in: tx)
         if heard.version > version {
             let application = change.state == .applied ? max(change.timesApplied, 1) : 0

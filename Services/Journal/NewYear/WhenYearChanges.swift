@@ -18,6 +18,7 @@ package enum WhenYearChanges {
             on conflict do nothing
             """)
         guard let known = try FollowedChange.locked(event.changeID, in: tx), known.version <= heard.version else { return }
+        try Directory.noteComingYear(heard, in: tx)
         let part = try event.ended ? nil : Directory.answer(to: heard, in: tx)
         let day = event.state == .applied && !event.ended ? event.day : nil
         let isSame = known.applied?.day == day && (day == nil || known.applied?.times == event.timesApplied)

@@ -12,6 +12,7 @@ enum WhenYearChanges {
     static let hearing = Hearing(queue: "notifier.years", [.each(YearChangeChanged.self) { try react(to: $0, in: $1, $2) }])
 
     static func react(to heard: Received<YearChangeChanged>, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try Directory.noteComingYear(heard, in: tx)
         guard try follow(heard, in: tx), let part = try Directory.answer(to: heard, in: tx) else { return }
         try outbox.publish(NotifierFollowedYear(part: part), in: tx)
     }
