@@ -33,7 +33,7 @@ public enum EventCatalogue {
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
-                MealsRecounted.self, AutoTopUpStepped.self,
+                MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -42,7 +42,7 @@ public enum EventCatalogue {
                 PupilChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
-                CompensationChanged.self, CashSaleChanged.self,
+                CompensationChanged.self, CashSaleChanged.self, NewYearMealsChanged.self,
             ]),
         Publisher(
             service: "access",
@@ -136,6 +136,7 @@ public enum EventCatalogue {
                 StudyCertificateReady.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
+                YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self,
             ]
         ),
     ]
