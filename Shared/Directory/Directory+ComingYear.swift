@@ -61,6 +61,14 @@ extension Directory {
         where y.day is not null)
         """
 
+    /// `person_id, group_id, subject, class_ids, from_on, until_on`: pupils' places in subgroups. Filter by person.
+    ///
+    /// It has the places that are prepared in a pupil's coming class, so it is no ground for a right.
+    public static let subgroupPlaces: SQL = """
+        (select m.person_id, m.group_id, g.subject, g.class_ids, m.from_on, m.until_on from directory_group_member m
+        join directory_group g on g.id = m.group_id where g.kind = 'subgroup' and not g.ended)
+        """
+
     /// Returns a school's coming year; nil unless its change of year is scheduled.
     public static func comingYear(at school: UUID, in tx: borrowing Transaction) throws -> ComingClasses? {
         let recalled = tx.memory(Recalled.self)

@@ -12,14 +12,16 @@ public struct SchoolNeeds: Page {
     /// The things that a school sets up, in the order of the list.
     public enum Kind: String, CaseIterable, Sendable {
         case people, year, bells, timetable, groups, invitations, cards, gate, menu, till, payments, secondStep
+        /// The list of what is still unready for a new school year.
+        case yearChange, newTerms, newTeachers, newTimetable, newGroups, clashes, clubs
 
         fileprivate func title(_ visit: Visit) -> String {
             switch self {
             case .people: visit.tr("Pupils, parents and staff")
-            case .year: visit.tr("School year and holidays")
+            case .year, .newTerms: visit.tr("School year and holidays")
             case .bells: visit.tr("Bells")
-            case .timetable: visit.tr("Timetable")
-            case .groups: visit.tr("Groups")
+            case .timetable, .newTimetable: visit.tr("Timetable")
+            case .groups, .newGroups: visit.tr("Groups")
             case .invitations: visit.tr("Invitations")
             case .cards: visit.tr("Cards")
             case .gate: visit.tr("Gate at the entrance")
@@ -27,6 +29,10 @@ public struct SchoolNeeds: Page {
             case .till: visit.tr("Till")
             case .payments: visit.tr("Taking payments")
             case .secondStep: visit.tr("Safe sign-in")
+            case .yearChange: visit.tr("Pupils' new classes")
+            case .newTeachers: visit.tr("Teachers of subjects")
+            case .clashes: visit.tr("Clashes in the timetable")
+            case .clubs: visit.tr("Clubs of the new year")
             }
         }
     }
