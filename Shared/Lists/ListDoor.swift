@@ -44,11 +44,17 @@ public struct ListDoor: Sendable {
         /// The message shown where there is nothing to choose from.
         let nothing: String
         /// What it means to choose nothing, where that is allowed. ``Context/about`` is empty then.
-        var unchosen: String?
+        let unchosen: String?
+        /// Whether the titles are English ones of the catalogue, and not a school's own.
+        private(set) var isTranslated: Bool = false
         let choices: @Sendable (UUID, borrowing Transaction) throws -> [Choice]
 
         /// - Parameter choices: of a school, each with the value that ``Context/about`` has then.
-        public init(_ label: String, nothing: String, choices: @escaping @Sendable (UUID, borrowing Transaction) throws -> [Choice]) {
+        public init(
+            _ label: String, nothing: String, unchosen: String? = nil,
+            choices: @escaping @Sendable (UUID, borrowing Transaction) throws -> [Choice]
+        ) {
+            self.unchosen = unchosen
             self.label = label
             self.nothing = nothing
             self.choices = choices
@@ -56,8 +62,8 @@ public struct ListDoor: Sendable {
 
         /// A choice that is the same for every school and may be left out. The titles are English.
         public init(_ label: String, unchosen: String, among choices: [Choice]) {
-            self.init(label, nothing: "") { _, _ in choices }
-            self.unchosen = unchosen
+            self.init(label, nothing: "", unchosen: unchosen) { _, _ in choices }
+            isTranslated = true
         }
     }
 

@@ -116,7 +116,7 @@ struct ListImporter: TableImporter {
         guard let about = door.about else { return [] }
         let school = try visit.uuid("school")
         let choices = try await database.read { try about.choices(school, $0) }
-        return about.unchosen == nil ? choices : choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) }
+        return about.isTranslated ? choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) } : choices
     }
 
     private func converted(_ content: Data, _ name: String) async throws -> TableFile {

@@ -37,7 +37,7 @@ struct ImportListPage: Page {
         about = inputs.about.map { input in
             form.field(
                 unchosen == nil ? input : input.or(""), visit.query(input), among: choices.map { (value: $0.value, title: $0.title) },
-                blank: choices.count > 1 ? visit.tr(unchosen ?? "choose") : nil)
+                blank: choices.count > 1 || unchosen != nil ? visit.tr(unchosen ?? "choose") : nil)
         }
         example = door.example.isEmpty ? nil : action + "-example"
         file = form.field(inputs.file)

@@ -12,6 +12,7 @@ struct RowReader {
     private(set) var damage: [Table.Damage] = []
     /// Rows that sum up the others.
     private(set) var totals: [Table.Row] = []
+    private(set) var headings: [Table.Heading] = []
     private(set) var doubts: [Table.Doubt] = []
     private(set) var sheets: [Table.SheetPart] = []
 
@@ -60,7 +61,10 @@ struct RowReader {
         var shape = try adopt(fit.header, in: sheet)
         let above = sheet.rows.prefix(fit.header.rows.lowerBound)
         let titleRow = fit.schoolClass?.row ?? beginGrades(above: above, sheet: sheet.name)
-        for (index, row) in above.enumerated() where index != titleRow {
+        for (index, row) in above.enumerated() where kind.readsHeadings {
+            keep(heading: row, line: offset + row.number, namesClass: index == titleRow, isAboveHeader: true)
+        }
+        for (index, row) in above.enumerated() where index != titleRow && !kind.readsHeadings {
             account.skip(row: row.number, of: name, cells: row.cells, why: Sentence("It stands above the names of the columns."))
         }
         if let (schoolClass, row) = fit.schoolClass, let key = kind.blockClass?.key {
@@ -90,13 +94,16 @@ struct RowReader {
             case .title(let values):
                 begin(values, title: row.cells)
                 for key in values.keys { last[key] = nil }
+                keep(heading: row, line: line, namesClass: true)
+            case .heading where kind.readsHeadings:
+                keep(heading: row, line: line, namesClass: false)
             case .heading:
                 loseClass(below: row)
                 if let key = kind.grades?.key { block[key] = nil }
                 last = [:]
                 account.skip(row: row.number, of: name, cells: row.cells, why: Sentence("It is a heading that was not understood."))
             case .row(let mayBeTitle):
-                if mayBeTitle { loseClass(below: row) }
+                if mayBeTitle, !kind.readsHeadings { loseClass(below: row) }
                 if row.isHidden { hidden.append(line) }
                 try take(row, spread: spread.rows[index], merges[index] ?? [], line: line, shape, last: &last)
             }
@@ -175,6 +182,12 @@ struct RowReader {
             // A title that says more than its value is named even if no row needs it.
             if title == [value] { blockGuesses[key] = guess } else { account.guess(guess) }
         }
+    }
+
+    private mutating func keep(heading row: Sheet.Row, line: Int, namesClass: Bool, isAboveHeader: Bool = false) {
+        guard kind.readsHeadings else { return }
+        headings.append(
+            Table.Heading(line: line, cells: row.cells, namesClass: namesClass, isAboveHeader: isAboveHeader))
     }
 
     /// Takes the grades from the nearest title above the header, else from the name of the sheet.

@@ -53,6 +53,15 @@ public struct Table: Sendable {
         public let sentence: Sentence
     }
 
+    /// A row of text above the header or between the rows.
+    public struct Heading: Sendable {
+        public let line: Int
+        public let cells: [String]
+        /// Whether it was read as the class of the rows below.
+        public let namesClass: Bool
+        public let isAboveHeader: Bool
+    }
+
     /// A sheet that was read, and what is added to the numbers of its rows.
     struct SheetPart: Sendable {
         let name: String
@@ -69,6 +78,8 @@ public struct Table: Sendable {
     public let rows: [Row]
     /// Rows that sum up the others, for whoever can check them.
     public let totals: [Row]
+    /// Empty unless the kind is ``TableKind/readingHeadings()``.
+    public let headings: [Heading]
     public let damage: [Damage]
     public let doubts: [Doubt]
     /// Every filled cell that is in none of the rows' values, and what was guessed. An importer adds what it does not store itself.
@@ -99,6 +110,7 @@ public struct Table: Sendable {
         reader.finish()
         kind = found.kind
         name = file.name
+        headings = reader.headings
         (header, places, rows, totals, damage) = (reader.header, reader.places, reader.rows, reader.totals, reader.damage)
         (doubts, account, sheets) = (reader.doubts, reader.account, reader.sheets)
     }

@@ -51,6 +51,8 @@ public struct TableKind: Sendable {
 
     /// Whether the list goes on in every visible sheet that has its header. Otherwise it does so only where each sheet is a class's.
     let takesEverySheet: Bool
+    /// Whether its importer reads ``Table/headings`` itself, and names those that it does not use.
+    var readsHeadings: Bool = false
     /// A school's own column keys, by title; an empty key skips the column.
     var said: [HeaderName: String] = [:]
     /// Whether any of its columns is a parent's. If none is, «ФИО (матери)» is not its «ФИО».
@@ -62,6 +64,13 @@ public struct TableKind: Sendable {
         self.foreign = Set(foreign.map { HeaderName($0) })
         self.takesEverySheet = takesEverySheet
         knowsParents = columns.contains { $0.titles.contains { Header.Person(namedIn: $0)?.isParent == true } }
+    }
+
+    /// Returns this kind for an importer that reads ``Table/headings``. A heading does not end a class's block then.
+    public func readingHeadings() -> TableKind {
+        var kind: TableKind = self
+        kind.readsHeadings = true
+        return kind
     }
 
     /// The column of the class, if a title or the name of a sheet may fill it.
