@@ -10,6 +10,25 @@ extension Directory {
         from directory_pupil p join directory_class c on c.id = p.class_id where not p.ended)
         """
 
+    /// `person_id, school_id, place_id, from_on, until_on`: each class and group in which a pupil ever learned.
+    ///
+    /// Both days are included, and either may be null. Ask by person.
+    public static let placesOfLearning: SQL = """
+        (select stay.person_id, stay.school_id, place.id as place_id,
+            (stay.from_at at time zone 'Europe/Moscow')::date as from_on,
+            (stay.until_at at time zone 'Europe/Moscow')::date - 1 as until_on
+        from (
+            select id as person_id, school_id, class_id, placed_at as from_at, null::timestamptz as until_at
+            from directory_pupil where not ended and class_id is not null
+            union all select person_id, school_id, class_id, from_at, until_at from directory_past_class) stay
+        cross join lateral (
+            select stay.class_id as id
+            union all select id from directory_group where kind = 'merged' and class_ids @> array[stay.class_id]) place
+        union all
+        select m.person_id, g.school_id, m.group_id, m.from_on, m.until_on
+        from directory_group_member m join directory_group g on g.id = m.group_id)
+        """
+
     /// `person_id`: everybody who is no pupil. Ask by person.
     public static let adults: SQL = "(select id as person_id from directory_person where not is_pupil)"
 
