@@ -71,7 +71,11 @@ enum WhatIsKept {
         KeptTable("erased_pupil", about: ["person_id"], .kept("It keeps a late order from telling of him again.")),
         KeptTable("study_certificate", about: ["person_id"], .kept("Its number is never given twice.")),
         KeptTable("past_place", about: ["person_id"], .kept(classJournal)),
-        KeptTable("study_group_member", about: ["person_id"], hides: ["taken_with_change"], .kept(classJournal)),
+        KeptTable(
+            "study_group_member", about: ["person_id"], hides: ["taken_with_change", "dropped_by_change"],
+            .kept(classJournal)),
+        // The club is asked about again.
+        KeptTable("club_answer", about: ["teacher_person_id"], hides: ["change_id", "added_class_ids"], .deleted),
         KeptTable("study_group_teacher", about: ["person_id"], hides: ["ended_by_change", "taken_with_change"], .kept(classJournal)),
         // Why a mark is not the proposed one is between teacher and deputy head.
         KeptTable("result", about: ["person_id"], signed: ["set_by"], hides: ["reason"], .blanked("reason = null")),

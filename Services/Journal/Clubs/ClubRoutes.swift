@@ -16,5 +16,6 @@ package enum ClubRoutes {
         book.page("/journal/children/{child}/clubs", .seeMarks, about: .child(parameter: "child")) {
             try await ClubsOfChildPage(for: $0, database)
         }
+        ClubsOfNewYearRoutes.add(to: &book, database, outbox)
     }
 }

@@ -34,7 +34,8 @@ struct TurnYear {
             returning group_id
             """, as: UUID.self)
         try ClosedYears.close(through: change.year, school: school, change: id, at: now, in: tx)
-        return Set(ended)
+        let clubs = ClubsOfNewYear(change: id, school: school, year: change.year, day: day, coming: nil)
+        return try TurnClubs.carryOut(clubs, from: day, in: tx).union(ended)
     }
 
     /// Undoes the change of year and all accepted proposals; what people have entered themselves since stays.
@@ -45,7 +46,8 @@ struct TurnYear {
         try forgetPlans(in: tx)
         try ClosedYears.reopen(closedBy: change.id, school: change.school, in: tx)
         try tx.execute("delete from new_class where change_id = \(change.id)")
-        return try restoreTeachers(in: tx).union(restoreMembers(leftOn: day, in: tx)).union(endFoundedGroups(in: tx))
+        let clubs: Set<UUID> = try TurnClubs.takeBack(change.id, in: tx)
+        return try clubs.union(restoreTeachers(in: tx)).union(restoreMembers(leftOn: day, in: tx)).union(endFoundedGroups(in: tx))
     }
 
     private var isOfSchool: SQL { "group_id = any(array(select id from study_group where school_id = \(change.school)))" }
