@@ -9,7 +9,7 @@ public struct ChildMealsChange: Codable, Sendable, Hashable {
     public let noLongerFree: [String]
     /// The budget pays for them when the new year's lessons begin, and did not before.
     public let newlyFree: [String]
-    /// Those that are no longer free and that class or family has ordered anew, at the family's expense.
+    /// Those that are no longer free and that the class has ordered anew, at the family's expense.
     public let orderedAsPaid: [String]
 
     public init(personID: UUID, noLongerFree: [String] = [], newlyFree: [String] = [], orderedAsPaid: [String] = []) {
