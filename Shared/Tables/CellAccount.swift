@@ -105,5 +105,5 @@ public struct CellAccount: Sendable, Codable, Equatable {
 
     static let hidden = Sentence("It is hidden.")
     static let noList = Sentence("It has no header of this list.")
-    static let unknownColumn = Sentence("This list has no such column.")
+    public static let unknownColumn = Sentence("Its title is none of those that are read from this list.")
 }

@@ -40,6 +40,9 @@ struct Header {
         /// The title without its brackets, «Дата рождения (дд.мм.гггг)», or without its unit, «Цена, руб.».
         let bare: [HeaderName]
         let isParents: Bool
+        /// The beginning of the word for another adult in its brackets: «ФИО (классного руководителя)».
+        let adult: String?
+        let longer: LongerTitle
 
         init(_ title: String) {
             whole = HeaderName(title)
@@ -47,6 +50,8 @@ struct Header {
             let person = Person(namedIn: String(title.dropFirst(front.count)))
             ofPerson = person.map { HeaderName("\(front) \($0.genitive)") }
             isParents = person?.isParent ?? false
+            adult = front.count < title.count ? LongerTitle.adult(namedIn: String(title.dropFirst(front.count))) : nil
+            longer = LongerTitle(front)
             var shorter = front.count < title.count ? [front] : []
             if let bracket = title.lastIndex(of: "("), bracket > front.endIndex { shorter.insert(String(title[..<bracket]), at: 0) }
             if let comma = front.lastIndex(of: ","), Header.isUnit(String(front[comma...])) { shorter.append(String(front[..<comma])) }

@@ -2,7 +2,7 @@
 struct Layout {
     /// How well a title names a field; the best comes first.
     private enum Match: Comparable {
-        case said, key, title, shortened, ofParent, counter
+        case said, key, title, shortened, ofParent, longer, counter
     }
 
     private static let counters = Set(
@@ -21,6 +21,9 @@ struct Layout {
     /// Why a column is not used, by its index, where the reason is more specific than an unknown title.
     private(set) var reasons: [Int: Sentence] = [:]
 
+    /// The columns that were recognised without some words of their titles.
+    private(set) var longer: Set<Int> = []
+
     /// - Parameter rows: those below the header; without them, columns are judged by their titles alone.
     init(_ header: Header, of kind: TableKind, above rows: ArraySlice<Sheet.Row> = []) {
         self.header = header
@@ -29,9 +32,13 @@ struct Layout {
         for (column, readings) in header.readings.enumerated() where !header.titles[column].isEmpty {
             if kind.said[readings.whole] == "" { reasons[column] = Sentence("It was said that this column is not needed.") }
             if column == counter || Self.counters.contains(readings.whole) { reasons[column] = Sentence("It only counts the rows.") }
-            for field in kind.columns.indices where column != counter {
+            guard column != counter else { continue }
+            let claimed: Int = claims.count
+            for field in kind.columns.indices {
                 if let match = Self.match(readings, kind.columns[field], of: kind) { claims.append((match, field, column)) }
             }
+            guard claims.count == claimed else { continue }
+            claims += Self.fields(withLonger: readings, of: kind).map { (.longer, $0, column) }
         }
         var byField: [Int: (match: Match, column: Int)] = [:]
         var byColumn: [Int: (match: Match, field: Int)] = [:]
@@ -42,6 +49,7 @@ struct Layout {
             case (nil, nil):
                 (byField[field], byColumn[column]) = ((match, column), (match, field))
                 places[kind.columns[field].key] = column
+                if match == .longer { longer.insert(column) }
             case (let taken?, nil):
                 let first = header.titles[taken.column]
                 if reasons[column] == nil { reasons[column] = Sentence("The column «%@» is read instead.", first) }
@@ -60,6 +68,42 @@ struct Layout {
             }
         }
         findClassHalf(kind, rows)
+        doubtBeginnings(kind, rows)
+    }
+
+    /// Returns the indices of the fields that a title names once its further words are dropped.
+    private static func fields(withLonger readings: Header.Readings, of kind: TableKind) -> [Int] {
+        guard kind.said[readings.whole] == nil, !readings.isParents, readings.adult == nil else { return [] }
+        // Where parents have columns too, only a pupil's own column is the pupil's.
+        let isAboutPupils: Bool = !kind.knowsParents && kind.columns.contains(where: \.isChilds)
+        for reading in readings.longer.readings {
+            let found: [Int] = kind.columns.indices.filter { index in
+                let field: TableKind.Column = kind.columns[index]
+                return field.names.contains(reading.name) && !counters.contains(reading.name)
+                    && (!reading.isOfPupil || field.isChilds || field.isClass || isAboutPupils)
+            }
+            if !found.isEmpty { return found }
+        }
+        return []
+    }
+
+    /// Asks about an unused column whose title begins like that of a field which no column fills: «Категория по приказу».
+    private mutating func doubtBeginnings(_ kind: TableKind, _ rows: ArraySlice<Sheet.Row>) {
+        guard !rows.isEmpty else { return }
+        let given: Set<String> = Set(kind.columns.filter { places[$0.key] != nil }.flatMap { $0.gives + [$0.key] })
+        let open: [TableKind.Column] = kind.columns.filter { field in
+            !given.contains(field.key) && (field.gives.isEmpty || !field.gives.contains(where: given.contains))
+        }
+        for (column, readings) in header.readings.enumerated()
+        where reasons[column] == nil && column != classHalf && !places.values.contains(column) {
+            guard !readings.isParents, readings.adult == nil, !kind.foreign.contains(readings.whole),
+                let field = open.first(where: { readings.longer.beginnings.contains(where: $0.names.contains) }),
+                rows.contains(where: { !$0[column].isEmpty })
+            else { continue }
+            let title: String = header.titles[column]
+            let sentence: Sentence = Sentence("The column «%@» may be «%@». It is not read.", title, field.title)
+            doubts.append(Table.Doubt(titles: [title], sentence: sentence))
+        }
     }
 
     private static func match(_ readings: Header.Readings, _ field: TableKind.Column, of kind: TableKind) -> Match? {
@@ -69,6 +113,7 @@ struct Layout {
         }
         if readings.ofPerson.map(field.names.contains) == true { return .title }
         guard readings.bare.contains(where: field.names.contains) else { return nil }
+        if let adult = readings.adult, !kind.speaks(of: adult) { return nil }
         return !readings.isParents ? .shortened : kind.knowsParents && !field.isChilds ? .ofParent : nil
     }
 

@@ -21,6 +21,7 @@ struct RowReader {
     /// The first values of cells that have no title above them, by their column in the sheet.
     private var beside: [Int: [String]] = [:]
     private var classHalves: Set<Int> = []
+    private var running: RunningTotals
     private var hidden: [Int] = []
     private var lastLine = 0
     /// The size budget, spent anew because a row also takes values from titles and from the rows above it.
@@ -40,6 +41,7 @@ struct RowReader {
         self.budget = budget
         headersLeft = budget.rows / 20
         self.kind = kind
+        running = RunningTotals(kind)
         self.isText = isText
         self.account = account
     }
@@ -58,6 +60,7 @@ struct RowReader {
         if offset > 0 { account.guess(Sentence("The sheet «%@» is read too. Its row 1 is counted as row %@.", name, "\(offset + 1)")) }
         if sheet.isHidden { account.guess(Sentence("The sheet «%@» is read although it is hidden: no other has the list.", sheet.name)) }
         (block, blockGuesses, lostClass) = ([:], [:], nil)
+        running.beginPart()
         var shape = try adopt(fit.header, in: sheet)
         let above = sheet.rows.prefix(fit.header.rows.lowerBound)
         let titleRow = fit.schoolClass?.row ?? beginGrades(above: above, sheet: sheet.name)
@@ -82,15 +85,19 @@ struct RowReader {
                 guard headersLeft >= 0 else { throw TableLimits.tooComplex }
                 if again.titles == shape.layout.header.titles { shape.move(to: again) } else { shape = try adopt(again, in: sheet) }
                 last = [:]
+                running.beginPart()
                 continue
             }
-            switch shape.role(of: row, at: index, merges: merges[index] ?? []) {
+            let role: RowShape.Role = shape.role(of: row, at: index, merges: merges[index] ?? [])
+            defer { if case .row = role {} else { running.beginPart() } }
+            switch role {
             case .passed(let why):
                 account.skip(row: row.number, of: name, cells: row.cells, why: why)
-            case .total:
+            case .total(let label):
                 try budget.spend(cells: header.count)
                 totals.append(values(of: shape.arranged(row.cells, width: header.count), line: line))
-                account.skip(row: row.number, of: name, cells: row.cells, why: Sentence("It is a total."))
+                let compared = running.compare(row.cells, label: label, in: shape)
+                account.skipTotal(row: row.number, of: name, cells: row.cells, compared: compared)
             case .title(let values):
                 begin(values, title: row.cells)
                 for key in values.keys { last[key] = nil }
@@ -156,6 +163,9 @@ struct RowReader {
         doubts += layout.doubts.filter { !doubts.contains($0) }
         for (column, title) in found.titles.enumerated() where keys[column] != nil {
             if sheet.hiddenColumns.contains(column) { account.guess(Sentence("The column «%@» is read although it is hidden.", title)) }
+            if layout.longer.contains(column), let meaning = keys[column].flatMap(kind.column)?.title {
+                account.guess(Sentence("The column «%@» is read as «%@».", title, meaning))
+            }
             if found.attributed.contains(title) {
                 account.guess(
                     Sentence("A name of a column comes several times. Column %@ is read as «%@».", Sheet.letters(ofColumn: column), title))
@@ -268,7 +278,9 @@ struct RowReader {
             if let guess = blockGuesses.removeValue(forKey: key) { account.guess(guess) }
             if key == kind.blockClass?.key { refusals[key] = lostClass }
         }
-        rows.append(values(of: arranged, line: line, refusals: refusals, continued: continued))
+        let read: Table.Row = values(of: arranged, line: line, refusals: refusals, continued: continued)
+        running.add(read)
+        rows.append(read)
     }
 
     private mutating func note(_ cell: String, unusedAt place: Int, why: Sentence) {

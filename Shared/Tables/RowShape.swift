@@ -5,7 +5,8 @@ struct RowShape {
     enum Role {
         /// - Parameter mayBeTitle: whether its only cell could as well be a title that names no class.
         case row(mayBeTitle: Bool)
-        case total
+        /// - Parameter label: the column of «Итого».
+        case total(label: Int)
         /// A block's title, which sets these values, by column key, for the rows below.
         case title([String: String])
         /// One cell merged across the list, whose text was not understood.
@@ -69,16 +70,14 @@ struct RowShape {
 
     func role(of row: Sheet.Row, at index: Int, merges: [Sheet.Merge]) -> Role {
         let filled = row.cells.indices.filter { !row.cells[$0].isEmpty }
-        // `1 2 3 4`, as forms have it below their header.
-        if index == start, filled.count >= 3, filled.enumerated().allSatisfy({ row[$0.element] == "\($0.offset + 1)" }) {
-            return .passed(why: Sentence("It only counts the columns."))
-        }
-        if isTotal(row, filled) { return .total }
+        if let label = totalLabel(row, filled) { return .total(label: label) }
+        if let side = side(row, filled, at: index) { return .passed(why: side.why) }
         guard let first = filled.first else { return .row(mayBeTitle: false) }
         // Beside a cell that is merged down from above, a single cell is a row like any other.
         let isContinued = merges.contains { merge in merge.rows.lowerBound < row.number && used.contains(where: merge.columns.contains) }
         let field = fields.first { $0.place == first }?.column
         if !isContinued, let values = title(row, filled, field) { return .title(values) }
+        if !isContinued, let section = SideRow(section: row.cells) { return .passed(why: section.why) }
         if !isContinued, filled.count == 1, merges.contains(where: { merge in used.count(where: merge.columns.contains) > 1 }) {
             return .heading
         }
@@ -122,19 +121,62 @@ struct RowShape {
         return nil
     }
 
-    /// Returns whether a row is a total, as «Итого: 25 чел.» or «Всего», and not a product or a pupil.
-    private func isTotal(_ row: Sheet.Row, _ filled: [Int]) -> Bool {
-        guard let label = filled.first(where: { Totals.isLabel(row[$0]) }) else { return false }
+    /// Returns the column of the label if a row is a total, as «Итого: 25 чел.», and not a product or a pupil.
+    private func totalLabel(_ row: Sheet.Row, _ filled: [Int]) -> Int? {
+        guard let label = filled.first(where: { Totals.isLabel(row[$0]) }) else { return nil }
         // A name has its other columns filled; a total has numbers and blanks.
-        guard filled.allSatisfy({ $0 <= label || !row[$0].contains(where: \.isLetter) || row[$0].contains(where: \.isNumber) }) else {
-            return false
+        let hasOnlyNumbers: Bool = filled.allSatisfy { place in
+            place <= label || !row[place].contains(where: \.isLetter) || row[place].contains(where: \.isNumber)
+                || Totals.isLabel(row[place]) || Totals.isUnit(row[place].lowercased().filter(\.isLetter))
         }
-        guard label != filled.first else { return true }
+        guard hasOnlyNumbers else { return nil }
+        // «Число учеников в классе» with its answer is a question, and «Всего учеников 25» may begin one.
+        if isRecord(row, filled), filled.count > 1, kind.column("question") != nil, row[label].foldedWords.count > 2 {
+            return nil
+        }
+        guard label != filled.first else { return label }
         // Further right it stands in the place of the dish or the name, or in a row that has none; else it is somebody's answer or comment.
         let naming = fields.filter { ($0.column.isRequired || !$0.column.gives.isEmpty) && !$0.column.isBlockwise }
         let before = naming.filter { $0.place < label }
-        if !before.isEmpty { return before.allSatisfy { row[$0.place].isEmpty } }
-        return !naming.isEmpty || !filled.contains { $0 < label && used.contains($0) }
+        if !before.isEmpty { return before.allSatisfy { row[$0.place].isEmpty } ? label : nil }
+        return !naming.isEmpty || !filled.contains { $0 < label && used.contains($0) } ? label : nil
+    }
+
+    /// Returns what a row is if it numbers the columns, or is a signature or a footer and cannot be a row of the list.
+    private func side(_ row: Sheet.Row, _ filled: [Int], at index: Int) -> SideRow? {
+        if filled.count == 2, index == start, layout.header.titles.count == 2,
+            SideRow.countsColumns(filled.map { row[$0] }), !fields.allSatisfy(\.column.isNumber)
+        {
+            return .numbering
+        }
+        // A title or the row above may have given the class to a signature: `Table.bare` writes it out.
+        var cells: [String] = row.cells
+        if let first = filled.first, filled.count > 1, fields.contains(where: { $0.place == first && $0.column.isClass }),
+            ClassName(cells[first]) != nil
+        {
+            cells[first] = ""
+        }
+        guard let side = SideRow(cells), let first = cells.firstIndex(where: { !$0.isEmpty }) else { return nil }
+        if side == .numbering { return index == start || !fields.allSatisfy(\.column.isNumber) ? side : nil }
+        let text: String = cells.joined(separator: " ")
+        guard !SideRow.hasLine(text), let field = fields.first(where: { $0.place == first })?.column else { return side }
+        // A refused row keeps a complete list from ending anybody, so what may be a parent's stays a row.
+        if field.isParents { return nil }
+        if field.isName || !isRecord(row, filled) { return side }
+        // «Библиотекарь» by Елизаров М.Ю. is a book, and «Директор» is a post in a list of staff.
+        return filled.count == 1 && (side == .footer || SideRow.hasInitials(text) || text.contains(":")) ? side : nil
+    }
+
+    /// Whether each filled cell below a known column can be that column's value.
+    private func isRecord(_ row: Sheet.Row, _ filled: [Int]) -> Bool {
+        fields.allSatisfy { column, place in
+            guard filled.contains(place) else { return true }
+            switch column.value {
+            case .number, .decimal, .grades: return row[place].contains(where: \.isNumber)
+            case .word(let words): return words.contains { $0.word == column.value.read(row[place]).text }
+            default: return column.value.read(row[place]).refused == nil
+            }
+        }
     }
 
     /// Returns why a line of a text file does not match the header's cells; nil when it does.

@@ -15,6 +15,8 @@ public struct TableKind: Sendable {
         let names: Set<HeaderName>
         /// Whether one of its titles names a pupil: no parent's column may fill it then.
         let isChilds: Bool
+        /// Whether its first title names a parent.
+        let isParents: Bool
 
         public init(
             _ key: String, _ titles: String..., value: CellValue = .text, isRequired: Bool = false, gives: [String] = [],
@@ -35,9 +37,18 @@ public struct TableKind: Sendable {
             self.isBlockwise = isBlockwise
             names = Set(([key] + titles).map { HeaderName($0) })
             isChilds = titles.contains { Header.Person(namedIn: $0)?.isParent == false }
+            isParents = titles.first.flatMap { Header.Person(namedIn: $0) }?.isParent == true
         }
 
         var isClass: Bool { if case .className = value { true } else { false } }
+
+        var isNumber: Bool { if case .number = value { true } else { false } }
+
+        /// Whether it holds the name of a person, or a part of it.
+        var isName: Bool {
+            if case .fullName = value { return true }
+            return ["surname", "given_name", "patronymic", "person_name"].contains(key)
+        }
 
         /// The column's title in messages.
         public var title: String { titles.first ?? key }
@@ -71,6 +82,11 @@ public struct TableKind: Sendable {
         var kind: TableKind = self
         kind.readsHeadings = true
         return kind
+    }
+
+    /// Whether its titles have a word for an adult, such as «учител», in a column of names or numbers.
+    func speaks(of adult: String) -> Bool {
+        columns.contains { !$0.isClass && $0.titles.contains { $0.lowercased().contains(adult) } }
     }
 
     /// The column of the class, if a title or the name of a sheet may fill it.

@@ -35,7 +35,7 @@ import Testing
         let table = try Table(try TableFile(text: "ФИО;Должность;Оклад\nОрлов Глеб Ильич;Учитель;100\n"), as: [Self.staff])
         var account = table.account.withoutExcerpts
         account.add(try Table(try TableFile(text: table.bare), as: [Self.staff]).account.withoutExcerpts)
-        #expect(account.lines == ["not used: Column «Оклад»: This list has no such column."])
+        #expect(account.lines == ["not used: Column «Оклад»: Its title is none of those that are read from this list."])
     }
 
     @Test("What was said of a column is how it is read, also where it was taken for another; other lists are read as before")

@@ -114,7 +114,7 @@ struct FederalSheet {
             use(filled, of: row)
         }
         for column in others {
-            let why = header.reasons[column] ?? Sentence("This list has no such column.")
+            let why = header.reasons[column] ?? CellAccount.unknownColumn
             account.skip(column: header.titles[column], at: column, values: values[column] ?? ["—"], why: why)
         }
     }

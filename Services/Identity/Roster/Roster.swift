@@ -120,7 +120,6 @@ struct Roster: Sendable {
         let file = table.name
         let (today, before) = (today, (pupils: pupils.count, guardians: guardians.count, staff: staff.count))
         var accounted = table
-        let firstBad = bad.count
         if !table.doubts.isEmpty { hasDoubts = true }
         bad += table.damage.map { BadLine(file: file, line: $0.line, why: $0.why) }
         switch kind {
@@ -140,8 +139,6 @@ struct Roster: Sendable {
             }
         case .contacts: contacts += lines(table, { [try SchoolContactLine($0)] }) { $0.school + $0.contact.question + $0.contact.name }
         }
-        let refused = SignatureRows.remove(from: Array(bad[firstBad...]), of: table, noting: &accounted.account)
-        bad = Array(bad[..<firstBad]) + refused
         accounted.account.noteFurtherPhones(in: table)
         let (children, adults) = (pupils[before.pupils...].map(\.content), guardians[before.guardians...].map(\.content))
         accounted.account.noteGenders(of: children.map(\.person) + adults.map(\.person) + staff[before.staff...].map(\.content.person))

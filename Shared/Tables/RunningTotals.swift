@@ -1,0 +1,87 @@
+import Foundation
+import Kernel
+
+/// Counts and adds up the rows of a list as they are read, to compare them with the totals that the file states.
+///
+/// A total may stand for the whole list or for its part since any earlier total, title or change of block.
+struct RunningTotals {
+    private struct Sum {
+        var now: Decimal = 0
+        /// What it was where a part began.
+        var earlier: Set<Decimal> = [0]
+        /// What it was at the last total, title or change of block.
+        var atLastPart: Decimal = 0
+
+        mutating func beginPart() {
+            earlier.insert(now)
+            atLastPart = now
+        }
+
+        /// The stated number if some part comes to it; else the last part or the whole, whichever is nearer.
+        func read(for stated: Decimal) -> Decimal {
+            if earlier.contains(now - stated) { return stated }
+            let part: Decimal = now - atLastPart
+            return part != 0 && abs(part - stated) < abs(now - stated) ? part : now
+        }
+    }
+
+    /// The beginnings of the titles of columns that count things.
+    private static let quantities: [String] = ["колич", "кол-во", "экз", "балл", "час"]
+
+    private let summed: [TableKind.Column]
+    private let blocks: [String]
+    private var count: Sum = Sum()
+    private var sums: [String: Sum] = [:]
+    private var block: [String] = []
+
+    init(_ kind: TableKind) {
+        summed = kind.columns.filter { column in
+            if case .decimal = column.value { return true }
+            return column.gives.isEmpty && Self.quantities.contains(where: column.title.hasPrefix)
+        }
+        blocks = kind.columns.filter(\.isBlockwise).map(\.key)
+    }
+
+    mutating func add(_ row: Table.Row) {
+        let own: [String] = blocks.map { row[$0] }
+        if own != block { beginPart() }
+        block = own
+        count.now += 1
+        for column in summed where !row[column.key].isEmpty {
+            sums[column.key, default: Sum()].now += Totals.number(in: row[column.key]) ?? 0
+        }
+    }
+
+    mutating func beginPart() {
+        count.beginPart()
+        for key in Array(sums.keys) { sums[key]?.beginPart() }
+    }
+
+    /// Returns each number of a total that can be checked, beside what was read for it.
+    ///
+    /// - Parameters:
+    ///   - cells: the row as it stands in its sheet.
+    ///   - shape: tells which of its cells lie below which columns.
+    func compare(_ cells: [String], label: Int, in shape: RowShape) -> [(stated: Decimal, read: Decimal)] {
+        guard count.now > 0, !Totals.isPart(cells[label]) else { return [] }
+        let words: [String] = cells[label].foldedWords
+        let amount: String? = Totals.amounts.first { stem in words.contains { $0.hasPrefix(stem) } }
+        let below: [(stated: Decimal, read: Decimal)] = shape.fields.compactMap { column, place in
+            guard place > label, place < cells.count, let sum = sums[column.key], let stated = Totals.number(in: cells[place])
+            else { return nil }
+            // «Всего наименований» has its number wherever there was room for it.
+            let isCount: Bool = amount == nil && Totals.countsRecords(cells[label]) && count.read(for: stated) == stated
+            return (stated, isCount ? stated : sum.read(for: stated))
+        }
+        guard below.isEmpty else { return below }
+        guard let stated = StatedTotal(cells, label: label).number else { return [] }
+        let known: [Sum] = summed.compactMap { sums[$0.key] }
+        if (known + [count]).contains(where: { $0.read(for: stated) == stated }) { return [(stated, stated)] }
+        let isAmount: Bool = amount != nil || Int("\(stated)") == nil
+        if isAmount { return known.count == 1 ? [(stated, known[0].read(for: stated))] : [] }
+        // Below a column of numbers that is not read, it is the sum of that column.
+        let place: Int? = cells.indices.first { $0 > label && Totals.number(in: cells[$0]) != nil }
+        let isForeign: Bool = place.map { !shape.used.contains($0) && $0 < shape.targets.count } ?? false
+        return isForeign && !Totals.countsRecords(cells[label]) ? [] : [(stated, count.read(for: stated))]
+    }
+}
