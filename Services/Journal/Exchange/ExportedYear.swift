@@ -48,6 +48,14 @@ struct ExportedYear {
         var id: UUID { kind == .wholeClass ? .derived(from: place, "subject \(subject)") : place }
     }
 
+    /// A class of the school with its pupils and class teachers.
+    struct Homeroom {
+        let id: UUID
+        let name: ClassName
+        let pupils: [Span]
+        let teachers: [Span]
+    }
+
     let school: SchoolRecord
     let year: Int
     let today: Day
@@ -63,6 +71,7 @@ struct ExportedYear {
     private(set) var ownPupils: Set<UUID> = []
     private(set) var people: [UUID: Person] = [:]
     private(set) var groups: [Group] = []
+    private(set) var homerooms: [Homeroom] = []
     /// The teachers who taught in this year and have left the school, each with the last day as far as it is known.
     private(set) var formerTeachers: [UUID: Day] = [:]
 
@@ -91,6 +100,7 @@ struct ExportedYear {
         try readPupils(stays, in: tx)
         try readGroups(stored, stays, in: tx)
         try readStaff(in: tx)
+        readHomerooms(stays)
         let numbers = try Directory.numbers(of: Array(people.keys), at: school.id, in: tx)
         for (id, record) in try Directory.people(Array(people.keys), in: tx) {
             if !record.name.surname.isEmpty, !record.name.given.isEmpty { people[id]?.name = record.name }
@@ -171,6 +181,23 @@ struct ExportedYear {
                         place: place.id, kind: kind, title: place.title, subject: subject, classIDs: place.classIDs, pupils: pupils,
                         teachers: appointed.filter { place.subject != nil || $0.0 == subject }.map(\.1)))
             }
+        }
+    }
+
+    private mutating func readHomerooms(_ stays: [ClassStay]) {
+        let byClass: [UUID: [ClassStay]] = Dictionary(grouping: stays, by: \.classID)
+        for (id, name) in classNames.sorted(by: { ($0.value, $0.key.text) < ($1.value, $1.key.text) }) {
+            let spans: [Span] = (byClass[id] ?? []).map { Span(person: $0.personID, from: $0.from, until: $0.until) }
+            let pupils: [Span] = spans.filter { $0.meets(schoolDays) }
+            guard !pupils.isEmpty else { continue }
+            // Only today's class teacher is known. Once the year has changed, he leads other pupils under this name.
+            let hasNewPupils: Bool = spans.contains { ($0.from ?? schoolDays.upperBound) > schoolDays.upperBound }
+            let isPresent: Bool = today <= days.upperBound && !hasNewPupils
+            let leaders: [UUID] = people.values.filter { person in
+                isPresent && person.posts.contains { $0.role == .classTeacher && $0.classID == id }
+            }.map(\.id)
+            let teachers: [Span] = leaders.sorted().map { Span(person: $0, from: nil, until: nil) }
+            homerooms.append(Homeroom(id: id, name: name, pupils: pupils, teachers: teachers))
         }
     }
 

@@ -63,7 +63,7 @@ enum GroupList {
                 continue
             }
             filled.insert(group.id)
-            let days = ["beginDate", "endDate"].map { String(row[$0].prefix(10)) }
+            let days: [String] = [String(row["beginDate"].prefix(10)), zip.lastDay(of: row)?.iso ?? row["endDate"]]
             rows.append(
                 Sheet.Row(number: row.line, cells: cells(of: group) + [role, zip.number(of: user), name] + days + [group.id, user.id]))
         }

@@ -8,6 +8,7 @@ import Tables
 
 /// Writes a school year as OneRoster 1.2 bulk files (EX-4 to EX-6).
 /// A subject becomes a course, a group a class, a work a line item, and a mark a result.
+/// A class of the school is a homeroom.
 struct OneRosterWriter {
     private typealias Extra = OneRosterFile.Extra
 
@@ -29,8 +30,14 @@ struct OneRosterWriter {
             var csv = CSV(.plain, columns: file.columns)
             let header = csv.take()
             if written.insert(file).inserted { try zip.add(file.name, header) }
-            for row in rows { csv.add(row) }
+            for row in rows { csv.add(row.map(Self.oneLine)) }
             try zip.append(csv.take(), to: file.name)
+        }
+
+        /// The standard allows no line break within a field.
+        private static func oneLine(_ cell: String) -> String {
+            guard cell.utf8.contains(where: { $0 == 10 || $0 == 13 }) else { return cell }
+            return cell.split(whereSeparator: \.isNewline).joined(separator: " ")
         }
     }
 
@@ -42,6 +49,9 @@ struct OneRosterWriter {
 
     private func id(of term: SchoolCalendar.Term) -> String { id("term \(term.starts) \(term.grades) \(term.name)") }
 
+    /// Returns the `endDate` of what has this last day: the standard's is exclusive.
+    private static func end(after last: Day?) -> String { last.map { ($0 + 1).iso } ?? "" }
+
     /// Writes the year's OneRoster files into the ZIP.
     ///
     /// - Parameter progress: called with the completed fraction, up to 1.
@@ -52,17 +62,23 @@ struct OneRosterWriter {
         let subjects = Set(year.groups.map(\.subject)).sorted()
         try files.add([["sourcedId": schoolID, "name": year.school.name, "type": "school"]], to: .orgs)
         try files.add(sessions, to: .academicSessions)
-        try files.add(subjects.map(course), to: .courses)
-        try files.add(year.groups.map(schoolClass), to: .classes)
+        try files.add(subjects.map(course) + (year.homerooms.isEmpty ? [] : [homeroomCourse]), to: .courses)
+        try files.add(year.groups.map(schoolClass) + year.homerooms.map(homeroom), to: .classes)
         try files.add(people.map(user), to: .users)
         try files.add(people.flatMap(roles), to: .roles)
+        try files.add(people.compactMap(demographics), to: .demographics)
         var marks = 0
         var categories: Set<String> = []
         let pupils = Set(people.filter { $0.stay != nil }.map(\.id.text))
         for (done, group) in year.groups.enumerated() {
-            try files.add(enrollments(in: group), to: .enrollments)
+            try files.add(enrollments(in: group.id, group.teachers, group.pupils), to: .enrollments)
             if withMarks { marks += try writeMarks(of: group, pupils, to: &files, noting: &categories, in: tx) }
             progress(Double(done + 1) / Double(year.groups.count))
+        }
+        for homeroom in year.homerooms {
+            var rows: [[String: String]] = enrollments(in: homeroom.id, homeroom.teachers, homeroom.pupils)
+            if !homeroom.teachers.isEmpty { rows[0]["primary"] = "true" }
+            try files.add(rows, to: .enrollments)
         }
         try files.add(categories.sorted().map { ["sourcedId": id("category \($0)"), "title": $0] }, to: .categories)
         let manifest = CSV(.plain, columns: OneRosterFile.manifestColumns, rows: OneRosterFile.manifest(bulk: files.written))
@@ -77,20 +93,33 @@ struct OneRosterWriter {
         let ending = "\(year.year + 1)"
         let whole = [
             "sourcedId": yearID, "title": "\(year.year)/\(ending)", "type": "schoolYear", "startDate": year.days.lowerBound.iso,
-            "endDate": year.days.upperBound.iso, "schoolYear": ending,
+            "endDate": Self.end(after: year.days.upperBound), "schoolYear": ending,
         ]
         var seen: Set<String> = []
         return [whole]
             + year.terms.filter { seen.insert(id(of: $0)).inserted }.map { term in
                 [
-                    "sourcedId": id(of: term), "title": term.name, "type": "term", "startDate": term.starts.iso, "endDate": term.ends.iso,
-                    "parentSourcedId": yearID, "schoolYear": ending,
+                    "sourcedId": id(of: term), "title": term.name, "type": "term", "startDate": term.starts.iso,
+                    "endDate": Self.end(after: term.ends), "parentSourcedId": yearID, "schoolYear": ending,
                 ]
             }
     }
 
     private func course(_ subject: String) -> [String: String] {
         ["sourcedId": id("course \(subject)"), "schoolYearSourcedId": yearID, "title": subject, "orgSourcedId": schoolID]
+    }
+
+    /// Every class of the standard needs a course, so the homerooms share one.
+    private var homeroomCourse: [String: String] {
+        ["sourcedId": id("homerooms"), "schoolYearSourcedId": yearID, "title": "Класс", "orgSourcedId": schoolID]
+    }
+
+    private func homeroom(_ homeroom: ExportedYear.Homeroom) -> [String: String] {
+        [
+            "sourcedId": homeroom.id.text, "title": homeroom.name.compact,
+            "grades": Self.grade(homeroom.name), "courseSourcedId": id("homerooms"), "classType": "homeroom",
+            "schoolSourcedId": schoolID, "termSourcedIds": yearID,
+        ]
     }
 
     private func schoolClass(_ group: ExportedYear.Group) -> [String: String] {
@@ -107,22 +136,25 @@ struct OneRosterWriter {
 
     private static func grade(_ name: ClassName) -> String { name.grade < 10 ? "0\(name.grade)" : "\(name.grade)" }
 
-    private func enrollments(in group: ExportedYear.Group) -> [[String: String]] {
+    /// Returns the enrollments of a group or a homeroom, the teachers first.
+    private func enrollments(
+        in place: UUID, _ teachers: [ExportedYear.Span], _ pupils: [ExportedYear.Span]
+    ) -> [[String: String]] {
         let isOver = year.days.upperBound < year.today
         var seen: Set<String> = []
         func rows(_ spans: [ExportedYear.Span], as role: String) -> [[String: String]] {
             spans.compactMap { span in
-                let own = UUID.derived(from: group.id, "\(role) \(span.person.text) \(span.from?.iso ?? "") \(span.until?.iso ?? "")").text
+                let own = UUID.derived(from: place, "\(role) \(span.person.text) \(span.from?.iso ?? "") \(span.until?.iso ?? "")").text
                 guard seen.insert(own).inserted else { return nil }
                 let ends = [span.until, isOver ? year.days.upperBound : nil, role == "teacher" ? year.formerTeachers[span.person] : nil]
                 let until = ends.compactMap(\.self).min().map { max($0, span.from ?? $0) }
                 return [
-                    "sourcedId": own, "classSourcedId": group.id.text, "schoolSourcedId": schoolID, "userSourcedId": span.person.text,
-                    "role": role, "beginDate": span.from?.iso ?? "", "endDate": until?.iso ?? "",
+                    "sourcedId": own, "classSourcedId": place.text, "schoolSourcedId": schoolID, "userSourcedId": span.person.text,
+                    "role": role, "beginDate": span.from?.iso ?? "", "endDate": Self.end(after: until),
                 ]
             }
         }
-        return rows(group.teachers, as: "teacher") + rows(group.pupils, as: "student")
+        return rows(teachers, as: "teacher") + rows(pupils, as: "student")
     }
 
     // MARK: People
@@ -141,6 +173,12 @@ struct OneRosterWriter {
         ]
     }
 
+    /// Returns a person's row of `demographics.csv`; nil if the school knows neither fact.
+    private func demographics(_ person: ExportedYear.Person) -> [String: String]? {
+        guard person.birthDate != nil || person.gender != nil else { return nil }
+        return ["sourcedId": person.id.text, "birthDate": person.birthDate?.iso ?? "", "sex": person.gender?.rawValue ?? ""]
+    }
+
     private func roles(_ person: ExportedYear.Person) -> [[String: String]] {
         var rows: [[String: String]] = person.posts.map { role, schoolClass in
             [
@@ -148,9 +186,9 @@ struct OneRosterWriter {
                 Extra.schoolClass: schoolClass.flatMap { year.classNames[$0]?.compact } ?? "",
             ]
         }
-        if person.stay != nil { rows.append(["role": "student", "endDate": person.leftOn?.iso ?? ""]) }
+        if person.stay != nil { rows.append(["role": "student", "endDate": Self.end(after: person.leftOn)]) }
         if !person.children.isEmpty { rows.append(["role": "guardian"]) }
-        if let last = year.formerTeachers[person.id] { rows.append(["role": "teacher", "endDate": last.iso]) }
+        if let last = year.formerTeachers[person.id] { rows.append(["role": "teacher", "endDate": Self.end(after: last)]) }
         return rows.enumerated().map { place, row in
             let name = ["role", Extra.role, Extra.schoolClass].map { row[$0] ?? "" }.joined(separator: " ")
             let common = [

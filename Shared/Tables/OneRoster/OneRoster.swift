@@ -1,6 +1,7 @@
 public import Foundation
+public import Kernel
 
-/// The people and classes of one school from a ZIP of OneRoster 1.2 or 1.1 in bulk. Columns are found by their names.
+/// The people and classes of one school from a ZIP of OneRoster in bulk. Columns are found by their names.
 public struct OneRoster: Sendable {
     public struct Row: Sendable {
         /// The row's line number in its CSV file.
@@ -9,8 +10,11 @@ public struct OneRoster: Sendable {
         /// The index of each column, by its name in lower case.
         fileprivate let places: [String: Int]
 
-        /// Returns the cell of a named column; empty where the file has no such column.
-        public subscript(_ column: String) -> String { places[column.lowercased()].map { cells[$0] } ?? "" }
+        /// Returns the cell of a named column; empty where the file has no such column, or the line ends before it.
+        public subscript(_ column: String) -> String {
+            guard let place = places[column.lowercased()], place < cells.count else { return "" }
+            return cells[place]
+        }
 
         public var id: String { self["sourcedId"] }
 
@@ -30,6 +34,8 @@ public struct OneRoster: Sendable {
     public let hasRoles: Bool
     /// The files and rows that were not read. An importer adds what it does not use itself.
     public private(set) var account = CellAccount()
+    /// Whether an `endDate` is the last day itself, as in the exports of Zvonok 0.5, which have no demographics.
+    private let hasInclusiveEnds: Bool
     private var files: [OneRosterFile: [Row]] = [:]
     private var byID: [OneRosterFile: [String: Row]] = [:]
     /// Identifiers that two users have.
@@ -49,6 +55,13 @@ public struct OneRoster: Sendable {
         return identifier.isEmpty || identifier.hasPrefix("0-") || repeated.contains(identifier) ? user.id : identifier
     }
 
+    /// Returns the last day of a role, an enrollment or a session: its `endDate` is the first day after it.
+    ///
+    /// Nil where the row has no end, or none that is a date.
+    public func lastDay(of row: Row) -> Day? {
+        Day(String(row["endDate"].prefix(10))).map { hasInclusiveEnds ? $0 : $0 - 1 }
+    }
+
     /// Reads on a background thread.
     ///
     /// - Returns: nil for a file that is no ZIP of OneRoster.
@@ -62,21 +75,21 @@ public struct OneRoster: Sendable {
         guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data, within: .oneRoster) else { return nil }
         let names = archive.names.filter { !$0.hasPrefix("__MACOSX/") }
         func paths(of file: String) -> [String] { names.filter { $0.split(separator: "/").last?.lowercased() == file } }
-        guard let path = paths(of: OneRosterFile.manifestName).min(by: { $0.count < $1.count }) else {
-            if paths(of: OneRosterFile.users.name).isEmpty { return nil }
-            throw Self.missing(OneRosterFile.manifestName)
+        let manifestPath: String? = paths(of: OneRosterFile.manifestName).min { $0.count < $1.count }
+        guard let path = manifestPath ?? paths(of: OneRosterFile.users.name).min(by: { $0.count < $1.count }) else {
+            return nil
         }
         // A ZIP that was unpacked and packed again has its files in a folder.
-        let folder = String(path.dropLast(OneRosterFile.manifestName.count))
+        let folder: String = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         var budget = archive.budget
-        let said = try Self.rows(of: OneRosterFile.manifestName, in: archive, folder, &budget, needing: OneRosterFile.manifestColumns)
-        let manifest = Dictionary(said.map { ($0["propertyName"].lowercased(), $0["value"].lowercased()) }) { first, _ in first }
-        let version = manifest["oneroster.version", default: ""].replacing(",", with: ".")
-        guard ["1.1", "1.2"].contains(where: { version == $0 || version.hasPrefix($0 + ".") }) else {
-            throw FileRefused(Sentence("The manifest names OneRoster «%@». Versions 1.2 and 1.1 are read.", CellAccount.excerpt([version])))
-        }
+        let manifest: [String: String] = try manifestPath == nil ? [:] : Self.manifest(in: archive, folder, &budget)
         self.name = name
-        hasRoles = version.hasPrefix("1.2")
+        hasRoles = manifest["oneroster.version"]?.hasPrefix("1.2") ?? archive.contains(folder + OneRosterFile.roles.name)
+        hasInclusiveEnds =
+            manifest["source.systemname"] == OneRosterFile.system.lowercased() && manifest["file.demographics"] == "absent"
+        if manifestPath == nil {
+            account.guess(Sentence("The ZIP has no manifest.csv: its files are read as those of a whole school (bulk)."))
+        }
         var used: Set<String> = [path.lowercased()]
         var known: [OneRosterFile: Set<String>] = [:]
         for file in OneRosterFile.read {
@@ -88,16 +101,37 @@ public struct OneRoster: Sendable {
                 if file == .users || file == .roles && hasRoles { throw Self.missing(file.name) }
                 continue
             }
-            let rows = try Self.rows(of: file.name, in: archive, folder, &budget, needing: ["sourcedId"] + file.needed(hasRoles: hasRoles))
+            let rows: [Row] = try Self.rows(
+                of: file.name, in: archive, folder, &budget, needing: ["sourcedId"] + file.needed(hasRoles: hasRoles),
+                formerly: file.formerNames)
+            used.insert((folder + file.name).lowercased())
+            // Some systems write an empty file where the standard wants none.
+            guard !rows.isEmpty || file == .users else { continue }
             known[file] = try Self.identifiers(rows, of: file)
             try Self.checkReferences(rows, of: file, known, &budget)
             keep(rows, of: file)
-            used.insert((folder + file.name).lowercased())
         }
         try checkOneSchool()
         for other in names where !used.contains(other.lowercased()) { skip(file: other) }
         var seen: Set<String> = []
         repeated = Set(rows(.users).map { $0["identifier"] }.filter { !seen.insert($0).inserted })
+    }
+
+    /// Returns the manifest's properties in lower case, and refuses a version that is not read.
+    private static func manifest(
+        in archive: Archive, _ folder: String, _ budget: inout TableBudget
+    ) throws(FileRefused) -> [String: String] {
+        let said: [Row] = try rows(
+            of: OneRosterFile.manifestName, in: archive, folder, &budget, needing: OneRosterFile.manifestColumns)
+        let pairs: [(String, String)] = said.map { ($0["propertyName"].lowercased(), $0["value"].lowercased()) }
+        var manifest: [String: String] = Dictionary(pairs) { first, _ in first }
+        let version: String = manifest["oneroster.version", default: ""].replacing(",", with: ".")
+        guard ["1.1", "1.2"].contains(where: { version == $0 || version.hasPrefix($0 + ".") }) else {
+            let named: String = CellAccount.excerpt([version])
+            throw FileRefused(Sentence("The manifest names OneRoster «%@». Versions 1.2 and 1.1 are read.", named))
+        }
+        manifest["oneroster.version"] = version
+        return manifest
     }
 
     private mutating func keep(_ rows: [Row], of file: OneRosterFile) {
@@ -134,7 +168,8 @@ public struct OneRoster: Sendable {
     private static func missing(_ file: String) -> FileRefused { FileRefused(Sentence("The ZIP of OneRoster has no file %@.", file)) }
 
     private static func rows(
-        of file: String, in archive: Archive, _ folder: String, _ budget: inout TableBudget, needing: [String]
+        of file: String, in archive: Archive, _ folder: String, _ budget: inout TableBudget, needing: [String],
+        formerly formerNames: [String: String] = [:]
     ) throws(FileRefused) -> [Row] {
         guard let data = try archive.content(of: folder + file) else { throw missing(file) }
         let text = SeparatedText(try TextBytes.decode(data).text, within: .page)
@@ -145,12 +180,18 @@ public struct OneRoster: Sendable {
                 throw FileRefused(Sentence("%@, row %@: a cell is too long for a name or an identifier.", file, "\(row.number)"))
             }
         }
+        guard !sheet.rows.isEmpty || !sheet.damage.isEmpty else { return [] }
+        // Empty cells at a line's end say nothing, whether a line has more of them than the header or fewer.
+        func width(_ cells: [String]) -> Int { cells.lastIndex { !$0.isEmpty }.map { $0 + 1 } ?? 0 }
         let header = sheet.rows.first?.cells ?? []
-        let places = Dictionary(header.enumerated().map { ($0.element.lowercased(), $0.offset) }) { first, _ in first }
+        var places = Dictionary(header.enumerated().map { ($0.element.lowercased(), $0.offset) }) { first, _ in first }
+        for (column, former) in formerNames where places[column.lowercased()] == nil {
+            places[column.lowercased()] = places[former.lowercased()]
+        }
         if let column = needing.first(where: { places[$0.lowercased()] == nil }) {
             throw FileRefused(Sentence("%@ has no column %@.", file, column))
         }
-        if let line = sheet.damage.first?.row ?? sheet.rows.first(where: { $0.cells.count != header.count })?.number {
+        if let line = sheet.damage.first?.row ?? sheet.rows.first(where: { width($0.cells) > header.count })?.number {
             throw FileRefused(Sentence("%@, row %@: the cells do not match the header. Check its commas and quotes.", file, "\(line)"))
         }
         return sheet.rows.dropFirst().map { Row(line: $0.number, cells: $0.cells, places: places) }

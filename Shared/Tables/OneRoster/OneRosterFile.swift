@@ -21,6 +21,8 @@ public enum OneRosterFile: String, CaseIterable, Sendable {
         public static let classes = "metadata.zvonok.classes"
     }
 
+    /// What our manifests call their source.
+    static let system: String = "Zvonok"
     public static let manifestName = "manifest.csv"
     public static let manifestColumns = ["propertyName", "value"]
 
@@ -34,7 +36,7 @@ public enum OneRosterFile: String, CaseIterable, Sendable {
     /// The rows of the manifest of a ZIP that has these files in bulk.
     public static func manifest(bulk: Set<OneRosterFile>) -> [[String]] {
         [["manifest.version", "1.0"], ["oneroster.version", "1.2"]]
-            + allCases.map { ["file.\($0.rawValue)", bulk.contains($0) ? "bulk" : "absent"] } + [["source.systemName", "Zvonok"]]
+            + allCases.map { ["file.\($0.rawValue)", bulk.contains($0) ? "bulk" : "absent"] } + [["source.systemName", system]]
     }
 
     private var own: String {
@@ -44,6 +46,12 @@ public enum OneRosterFile: String, CaseIterable, Sendable {
         case .classes:
             "title grades courseSourcedId classCode classType location schoolSourcedId termSourcedIds subjects subjectCodes periods"
         case .courses: "schoolYearSourcedId title courseCode grades orgSourcedId subjects subjectCodes"
+        case .demographics:
+            """
+            birthDate sex americanIndianOrAlaskaNative asian blackOrAfricanAmerican nativeHawaiianOrOtherPacificIslander \
+            white demographicRaceTwoOrMoreRaces hispanicOrLatinoEthnicity countryOfBirthCode stateOfBirthAbbreviation \
+            cityOfBirth publicSchoolResidenceStatus
+            """
         case .enrollments: "classSourcedId schoolSourcedId userSourcedId role primary beginDate endDate"
         case .lineItems:
             """
@@ -77,6 +85,16 @@ public enum OneRosterFile: String, CaseIterable, Sendable {
 
     /// The files that are read, each after those to which it refers.
     static let read: [OneRosterFile] = [.orgs, .academicSessions, .courses, .classes, .users, .roles, .demographics, .enrollments]
+
+    /// The names that version 1.0 has for some columns, which exports of 1.1 often keep.
+    var formerNames: [String: String] {
+        switch self {
+        case .classes: ["grades": "grade"]
+        case .demographics: ["sourcedId": "userSourcedId"]
+        case .users: ["agentSourcedIds": "agents"]
+        default: [:]
+        }
+    }
 
     /// The columns beside `sourcedId` without which a file cannot be understood.
     func needed(hasRoles: Bool) -> [String] {

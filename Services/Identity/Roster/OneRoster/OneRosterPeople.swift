@@ -79,9 +79,16 @@ struct OneRosterPeople {
         let className = schoolClass(of: user, known: before?.className)
         rows.append(Sheet.Row(number: user.row.line, cells: cells(user, className: className)))
         guard let named = named(user, kind: "pupil") else { return before?.id }
+        if user.isDisabled {
+            let name: String = user.name.full
+            account.guess(Sentence("%@ is disabled in the ZIP (enabledUser=false) but has not left, and is a pupil here.", name))
+        }
         let birthDate = user.birthDate.isEmpty ? before?.birthDate : Day(String(user.birthDate.prefix(10)))
         if let className, let birthDate, (3..<100).contains(today.year - birthDate.year) {
             pupils.append(line(PupilLine(school: "", className: className, person: named.person, birthDate: birthDate), user))
+        } else if className == nil, !user.row["grades"].isEmpty {
+            let grades: String = String(user.row["grades"].prefix(40))
+            refuse(user, "The grade «%@» names no class: a pupil needs one grade from 1 to 12.", grades)
         } else if className == nil {
             refuse(user, "The ZIP does not say the pupil's class: he needs a homeroom with a title like 7Б, or a grade from 1 to 12.")
         } else if user.birthDate.isEmpty {
@@ -104,7 +111,7 @@ struct OneRosterPeople {
             return titled
         }
         if let known, (user.grade ?? known.grade) == known.grade { return known }
-        guard let grade = user.grade, (1...12).contains(grade) else { return nil }
+        guard let grade = user.grade ?? user.gradeOfGroups, (1...12).contains(grade) else { return nil }
         account.guess(Sentence("Pupils of grade %@ for whom the ZIP names no class are put into one class without a letter.", "\(grade)"))
         return ClassName(grade: grade, letter: "")
     }
@@ -163,9 +170,23 @@ struct OneRosterPeople {
         } else if let gender = Gender(toldBy: name) {
             return Named(person: RosterPerson(number: number, name: name, gender: gender, isGenderGuessed: true), known: before)
         } else {
-            refuse(user, "The ZIP does not give this person's sex, and the name does not tell it: export it with demographics.csv.")
+            return Named(person: RosterPerson(number: number, name: name, gender: assumeGender(of: name)), known: before)
         }
         return nil
+    }
+
+    /// Returns the likelier sex of a person for whom nothing tells it, and says so.
+    ///
+    /// OneRoster does not demand one, and our pages need one for their grammar.
+    private mutating func assumeGender(of name: PersonName) -> Gender {
+        let endsLikeWoman: Bool = name.given.lowercased().last.map { "аяa".contains($0) } ?? false
+        let gender: Gender = Gender(of: name) ?? (endsLikeWoman ? .female : .male)
+        let said: Sentence =
+            gender == .female
+            ? Sentence("%@: neither the ZIP nor the name tells the sex. Female is entered; it can be corrected.", name.full)
+            : Sentence("%@: neither the ZIP nor the name tells the sex. Male is entered; it can be corrected.", name.full)
+        account.guess(said)
+        return gender
     }
 
     /// Returns a user's phone and e-mail. An unreadable value is reported and skipped; the row is still imported.
@@ -204,7 +225,9 @@ struct OneRosterPeople {
     }
 
     private mutating func noteUnused(_ user: OneRosterUser, isParentHere: Bool) {
-        if !user.otherRoles.isEmpty {
+        if user.isLockedOut {
+            skip(user, Sentence("This person is disabled in the ZIP (enabledUser=false), and gets no post and no child."))
+        } else if !user.otherRoles.isEmpty {
             let roles = String(Set(user.otherRoles).sorted().joined(separator: ", ").prefix(100))
             skip(user, Sentence("The role «%@» does not say what this person may see here: give a post or an invitation by hand.", roles))
         } else if user.isParent, !isParentHere {
@@ -215,7 +238,7 @@ struct OneRosterPeople {
     }
 
     private mutating func noteYear() {
-        let ends = zip.rows(.academicSessions).compactMap { Day(String($0["endDate"].prefix(10))) }
+        let ends = zip.rows(.academicSessions).compactMap(zip.lastDay(of:))
         guard let last = ends.max(), last < today else { return }
         account.guess(Sentence("The school year of the ZIP ended in %@: pupils are put into the classes of that year.", "\(last.year)"))
     }

@@ -20,6 +20,8 @@ struct OneRosterUser {
     private(set) var otherRoles: [String] = []
     /// Whether the user has a role whose end date has passed.
     private(set) var hasEndedRole = false
+    /// Whether `enabledUser=false` has cost the user a post or a child.
+    private(set) var isLockedOut: Bool = false
     /// The classes of the type `homeroom` in which he learns.
     private(set) var homerooms: [OneRoster.Row] = []
     /// The other classes in which he learns.
@@ -37,18 +39,32 @@ struct OneRosterUser {
     /// The birth date as written; empty if no file has it.
     var birthDate: String { row[OneRosterFile.Extra.birthDate].isEmpty ? facts?["birthDate"] ?? "" : row[OneRosterFile.Extra.birthDate] }
 
+    /// Whether the other system has curtailed the user's access.
+    var isDisabled: Bool { row["enabledUser"].lowercased() == "false" }
+
     /// The user's grade; nil unless the row has exactly one and it is a number.
     var grade: Int? { row.list("grades").count == 1 ? Int(row["grades"]) : nil }
 
+    /// The grade of the user's classes, for a row that names none; nil unless they all agree on one.
+    var gradeOfGroups: Int? {
+        let grades: Set<Int?> = Set((homerooms + groups).flatMap { $0.list("grades") }.map { Int($0) })
+        return row["grades"].isEmpty && grades.count == 1 ? grades.first ?? nil : nil
+    }
+
     /// All users of a ZIP, in its order, with the roles and enrollments that have not ended before a day.
     static func all(of zip: OneRoster, today: Day) -> [OneRosterUser] {
-        func isOver(_ row: OneRoster.Row) -> Bool { Day(String(row["endDate"].prefix(10))).map { $0 < today } ?? false }
+        func isOver(_ row: OneRoster.Row) -> Bool { zip.lastDay(of: row).map { $0 < today } ?? false }
         let roles = Dictionary(grouping: zip.rows(.roles)) { $0["userSourcedId"] }
         let enrollments = Dictionary(grouping: zip.rows(.enrollments)) { $0["userSourcedId"] }
         return zip.rows(.users).map { row in
             var user = OneRosterUser(row: row, facts: zip.row(row.id, of: .demographics))
             for role in zip.hasRoles ? roles[row.id] ?? [] : [row] {
                 if isOver(role) { user.hasEndedRole = true } else { user.add(role: role) }
+            }
+            if user.isDisabled, user.isParent || !user.posts.isEmpty {
+                user.isLockedOut = true
+                user.isParent = false
+                user.posts = []
             }
             for enrollment in enrollments[row.id] ?? [] where !isOver(enrollment) {
                 if let group = zip.row(enrollment["classSourcedId"], of: .classes) { user.add(enrollment, in: group) }
