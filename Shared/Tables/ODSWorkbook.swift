@@ -70,6 +70,7 @@ enum ODSWorkbook {
                     case "boolean": attributes["boolean-value"] == "true" ? "да" : "нет"
                     default: nil
                     }
+            case _ where isRemark: break
             case "p":
                 if paragraphs > 0 { text.append(10) }
                 paragraphs += 1
@@ -88,9 +89,7 @@ enum ODSWorkbook {
 
         func ends(_ name: String) throws(FileRefused) {
             switch name {
-            case "annotation":
-                isRemark = false
-                paragraphs = 0
+            case "annotation": isRemark = false
             case "table-cell", "covered-table-cell":
                 let shown = shown
                 if shown.isEmpty {

@@ -86,7 +86,7 @@ public enum SideRow: Sendable, Equatable {
     ]
     private static let openings: Set<String> = posts.union(stamps)
         .union((phrases + notes).map { String($0.prefix { $0 != " " }) })
-        .union(["стр", "страница", "лист", "page", "примечание", "примечания"])
+        .union(["стр", "страница", "лист", "page", "примечание", "примечания", "продолжение", "окончание"])
 
     /// Whether cells count from 1, perhaps after columns that are lettered: `А Б 1 2 3`.
     static func countsColumns(_ filled: [String]) -> Bool {
@@ -111,6 +111,7 @@ public enum SideRow: Sendable, Equatable {
         guard let first = words.first, cells <= 3 else { return false }
         let line: String = words.joined(separator: " ") + " "
         if notes.contains(where: { line.hasPrefix($0 + " ") }) { return text.contains(where: \.isNumber) }
+        if ["продолжение таблицы ", "окончание таблицы "].contains(where: line.hasPrefix) { return words.count <= 4 }
         if ["примечание", "примечания"].contains(first) { return text.drop(while: \.isLetter).first == ":" }
         guard cells == 1 else { return false }
         if ["стр", "страница", "лист", "page"].contains(first) {

@@ -4,7 +4,7 @@ public import Foundation
 public struct TableFile: Sendable {
     /// What kind of file it is.
     public enum Form: String, Sendable {
-        case text, xlsx, ods, xls, html, spreadsheetML
+        case text, xlsx, ods, xls, html, spreadsheetML, docx
     }
 
     /// The file's name as it was uploaded.
@@ -35,6 +35,9 @@ public struct TableFile: Sendable {
             if archive.contains("xl/workbook.xml") {
                 form = .xlsx
                 sheets = try XLSXWorkbook.sheets(archive, noting: &leftOut)
+            } else if let part = DOCXDocument.part(of: archive) {
+                form = .docx
+                sheets = try DOCXDocument.sheets(part, of: archive, noting: &leftOut)
             } else if archive.contains("content.xml") {
                 form = .ods
                 sheets = try ODSWorkbook.sheets(archive)
@@ -45,6 +48,7 @@ public struct TableFile: Sendable {
             }
             (text, separators) = (nil, [])
         case Data([0xD0, 0xCF, 0x11, 0xE0]):
+            guard !DOCXDocument.isOld(data, name: name) else { throw DOCXDocument.oldFormat }
             form = .xls
             sheets = try XLSWorkbook.sheets(data, within: budget)
             (text, separators) = (nil, [])
@@ -170,7 +174,7 @@ public struct TableFile: Sendable {
         let beginning = String(decoding: data.prefix(1000), as: UTF8.self).lowercased()
         if beginning.hasPrefix("%pdf") || beginning.hasPrefix("{\\rtf") {
             return FileRefused(
-                Sentence("This is a document for reading and printing. The list itself is needed: as XLSX, ODS, XLS or CSV."))
+                Sentence("This is a document for reading and printing. The list itself is needed: as XLSX, ODS, XLS, DOCX or CSV."))
         }
         return nil
     }

@@ -170,6 +170,10 @@ enum XLSXWorkbook {
         private var isSpoken = false
         private var hasFormula = false
         private var hasValue = false
+        /// Whether the cell has an inline string. A cached value beside it is the same text again.
+        private var isInline: Bool = false
+        /// Whether what is being read is an inline string, and not a value.
+        private var isText: Bool = false
 
         init(_ builder: SheetBuilder, texts: [String], formats: [WrittenNumber.Format], startsIn1904: Bool) {
             self.builder = builder
@@ -188,8 +192,12 @@ enum XLSXWorkbook {
                 style = attributes["s"].flatMap { Int($0) } ?? 0
                 value.removeAll(keepingCapacity: true)
                 (hasFormula, hasValue, isStruck) = (false, false, struckStyles.contains(style))
+                isInline = false
             case "strike": if strikes(attributes) { isStruck = true }
-            case "v", "t": (isValue, hasValue) = (!isSpoken, true)
+            case "v" where !isInline:
+                value.removeAll(keepingCapacity: true)
+                (isValue, hasValue, isText) = (true, true, false)
+            case "t" where !isSpoken: (isValue, hasValue, isText) = (true, true, true)
             case "f": hasFormula = true
             case "rPh": isSpoken = true
             case "col" where ["1", "true"].contains(attributes["hidden"]):
@@ -207,7 +215,14 @@ enum XLSXWorkbook {
             }
         }
 
-        func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) { if isValue { try value.gather(text) } }
+        func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) {
+            guard isValue else { return }
+            if isText, !isInline {
+                value.removeAll(keepingCapacity: true)
+                isInline = true
+            }
+            try value.gather(text)
+        }
 
         func ends(_ name: String) throws(FileRefused) {
             switch name {
@@ -226,7 +241,8 @@ enum XLSXWorkbook {
         }
 
         private var hasStruckText: Bool {
-            !struckTexts.isEmpty && kind == "s" && struckTexts.contains(Int(String(decoding: value, as: UTF8.self)) ?? -1)
+            !struckTexts.isEmpty && kind == "s" && !isInline
+                && struckTexts.contains(Int(String(decoding: value, as: UTF8.self)) ?? -1)
         }
 
         private var text: String {
@@ -235,6 +251,7 @@ enum XLSXWorkbook {
             let written = unescaped(value)
             guard !written.isEmpty else { return "" }
             switch kind {
+            case _ where isInline: return written
             case "e": return Sheet.error(written)
             case "d": return WrittenNumber.moment(iso: written)
             case "s": return Int(written).flatMap { texts.indices.contains($0) ? texts[$0] : nil } ?? ""
