@@ -291,6 +291,9 @@ extension Permission {
     public static let managePeople = Permission("managePeople", wholeSchool: [.curator, .secretary])
     public static let issueInvitations = Permission(
         "issueInvitations", ownClass: [.classTeacher], wholeSchool: [.curator])
+    /// Print the invitations of a coming class's newcomers: the curator, and of the others only who will lead it.
+    public static let inviteNewcomers = Permission(
+        "inviteNewcomers", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
     /// SC-02: take a pupil in, or refuse to.
     public static let confirmTransfers = Permission("confirmTransfers", wholeSchool: heads + [.curator, .secretary])
     /// Who comes to one's class or school by a transfer, and who leaves it.
@@ -348,7 +351,7 @@ extension Permission {
         seeMenu, seeHome, seeFeed, chooseAlerts, shareAccess, representChild, seeOneself, enterLessons, topUpAtDesk, sellAtTill,
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,
         manageGroups, managePeople,
-        issueInvitations, administer, seeConsents,
+        issueInvitations, inviteNewcomers, administer, seeConsents,
         askTransfer, confirmTransfers, seeArrivals, setPin, keepContracts, keepParticulars, connectModules,
         seeFamily, seeLooks, mergeAccounts, seeServices, subscribeServices, manageServices, chargeServices,
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,

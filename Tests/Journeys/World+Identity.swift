@@ -38,6 +38,7 @@ extension World {
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
                     "municipality": this.world.municipality, "offer": this.offer, "issued": this.issued,
                     "pupil": this.world.child,
+                    "class": this.world.ownClass,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }

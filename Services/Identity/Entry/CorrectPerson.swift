@@ -50,6 +50,13 @@ struct CorrectPerson: Sendable {
                     gender = \(gender.rawValue), birth_on = coalesce(\(birthDate), birth_on)
                 where id = \(personID)
                 """)
+            // The list of newcomers would otherwise put its own spelling back.
+            try transaction.execute(
+                """
+                update year_change_newcomer n set surname = p.surname, given_name = p.given_name,
+                    patronymic = p.patronymic, gender = p.gender, birth_on = coalesce(p.birth_on, n.birth_on)
+                from person p where p.id = \(personID) and n.person_id = p.id
+                """)
         }
         if let number, detail["number"] != nil {
             guard let school else { throw EntryRefused.notOfThisSchool }
@@ -95,7 +102,8 @@ struct CorrectPerson: Sendable {
     }
 
     private func isPupil(in transaction: borrowing Transaction) throws -> Bool {
-        try transaction.first("select not ended from pupil where person_id = \(personID)", as: Bool.self) ?? false
+        try transaction.first(
+            "select not ended and class_id is not null from pupil where person_id = \(personID)", as: Bool.self) ?? false
     }
 
     /// Moves the pupil to `classID` and returns that class's name; nil if the class does not change.
@@ -116,7 +124,7 @@ struct CorrectPerson: Sendable {
         guard isMoved else { return nil }
         // Codes that wait for his family are the new class's business now.
         try transaction.execute(
-            "update invitation set class_id = \(classID) where child_id = \(personID) and class_id is not null and used_at is null and revoked_at is null"
+            "update invitation set class_id = \(classID) where child_id = \(personID) and kind <> 'family' and used_at is null and revoked_at is null"
         )
         return ClassName(grade: grade, letter: letter).description
     }

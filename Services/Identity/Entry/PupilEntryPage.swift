@@ -131,17 +131,19 @@ struct PersonDataPage: Page {
             form, known: (card, gender),
             numberHint: visit.tr("By it the school's lists know who is meant: change it only together with them."))
         let isPupil = card.kind == .pupil
+        // A newcomer gets his class by an order.
+        let hasClass: Bool = isPupil && card.classID != nil
         classField =
-            isPupil ? form.field(inputs.schoolClass, card.classID, among: classes.map { (value: $0.id, title: $0.name.description) }) : nil
+            hasClass ? form.field(inputs.schoolClass, card.classID, among: classes.map { (value: $0.id, title: $0.name.description) }) : nil
         let moving = visit.tr("With another class, the day of the move: today, unless you write another.")
-        since = isPupil ? form.field(inputs.since, card.since, hint: moving) : nil
+        since = hasClass ? form.field(inputs.since, card.since, hint: moving) : nil
         if isPupil {
             birth = form.field(EntryRoutes.pupil.birth, card.birthDate)
         } else {
             birth = card.birthDate != nil || form.errors[inputs.birth] != nil ? form.field(inputs.birth, card.birthDate) : nil
         }
         leaving =
-            isPupil
+            hasClass
             ? Confirmation(
                 id: "leaving", button: visit.tr("Has left the school"), heading: visit.tr("%@ leaves the school", card.name.listed),
                 sentence: visit.tr(

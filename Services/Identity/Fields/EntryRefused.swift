@@ -14,6 +14,8 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     case beforeEarlierClass
     case atFormerSchool
     case leavesBeforeComing
+    /// A newcomer who waits for his first day cannot leave.
+    case hasNotCome
 
     var field: String {
         switch self {
@@ -21,7 +23,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .numberTaken: "number"
         case .firstDayNeeded, .beforeEarlierClass, .atFormerSchool: "since"
         case .keptElsewhere: "surname"
-        case .leavesBeforeComing: "left"
+        case .leavesBeforeComing, .hasNotCome: "left"
         case .namesakes, .notOfThisSchool: "namesake"
         }
     }
@@ -43,6 +45,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .atFormerSchool:
             "On this day the pupil was still at the former school. Write a later day, or ask that school to correct the day of withdrawal in its order."
         case .leavesBeforeComing: "The pupil came to the class on this day or later. Write a later day."
+        case .hasNotCome: "This child has not come yet. Strike him out of the newcomers, or cancel his admission."
         }
     }
 }

@@ -21,6 +21,18 @@ struct ClassPerson: Sendable, Equatable {
 
 enum ClassPeople {
     static func read(_ classID: UUID, now: Date, in transaction: borrowing Transaction) throws -> [ClassPerson] {
+        try read(pupils: "u.class_id = \(classID)", codes: "class_id = \(classID)", now: now, in: transaction)
+    }
+
+    static func read(newcomers: [UUID], now: Date, in transaction: borrowing Transaction) throws -> [ClassPerson] {
+        try read(
+            pupils: "u.person_id = any(\(newcomers)::uuid[])", codes: "child_id = any(\(newcomers)::uuid[])", now: now,
+            in: transaction)
+    }
+
+    private static func read(
+        pupils meant: SQL, codes: SQL, now: Date, in transaction: borrowing Transaction
+    ) throws -> [ClassPerson] {
         struct Member {
             let id: UUID
             let name: PersonName
@@ -35,7 +47,7 @@ enum ClassPeople {
             select p.id, p.surname, p.given_name, p.patronymic, p.roster_number,
                 exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join person p on p.id = u.person_id
-            where u.class_id = \(classID) and not u.ended
+            where \(meant) and not u.ended
             order by \(SQL.nameOrder(of: "p")), p.id
             """, member)
         let guardians = try transaction.records(
@@ -44,7 +56,7 @@ enum ClassPeople {
                 (select n.number from list_number n where n.person_id = p.id and n.school_id = u.school_id) as roster_number,
                 exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
-            where u.class_id = \(classID) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
+            where \(meant) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
             order by g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in try (child: row["child_id", as: UUID.self], guardian: member(row), relation: row["relation", as: String?.self]) }
@@ -57,7 +69,7 @@ enum ClassPeople {
         let invitations = try transaction.records(
             """
             select kind, person_id, child_id, id, expires_at from invitation
-            where class_id = \(classID) and used_at is null and revoked_at is null and expires_at > \(now)
+            where \(codes) and used_at is null and revoked_at is null and expires_at > \(now)
             """
         ) { row in
             let key = try Key(kind: row["kind"], person: row["person_id"], child: row["child_id"])

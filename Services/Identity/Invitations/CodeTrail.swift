@@ -20,14 +20,16 @@ struct CodeTrail: Sendable, Equatable {
     enum Circle: Sendable {
         case schoolClass(UUID)
         case staff(school: UUID)
+        case newcomers([UUID])
     }
 
     /// Codes that are out or were used, the last used ones first; those that were revoked or are too old have no use any more.
     static func read(_ circle: Circle, now: Date, in transaction: borrowing Transaction) throws -> [CodeTrail] {
-        let (schoolClass, school): (UUID?, UUID?) =
+        let meant: SQL =
             switch circle {
-            case .schoolClass(let id): (id, nil)
-            case .staff(let school): (nil, school)
+            case .schoolClass(let id): "i.class_id = \(id)"
+            case .staff(let school): "i.kind = 'staff' and i.school_id = \(school)"
+            case .newcomers(let children): "i.child_id = any(\(children)::uuid[])"
             }
         return try transaction.records(
             """
@@ -37,7 +39,7 @@ struct CodeTrail: Sendable, Equatable {
                 case when i.used_by <> i.person_id and not u.ended then i.person_id end as meant_for
             from invitation i left join person c on c.id = i.child_id left join person b on b.id = i.issued_by
                 left join person u on u.id = i.used_by
-            where i.kind <> 'family' and (i.class_id = \(schoolClass) or i.kind = 'staff' and i.school_id = \(school))
+            where i.kind <> 'family' and \(meant)
               and (i.used_at is not null or i.revoked_at is null and i.expires_at > \(now))
             order by i.used_at desc nulls last, i.issued_at desc, i.id limit 500
             """

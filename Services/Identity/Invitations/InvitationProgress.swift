@@ -27,6 +27,32 @@ enum InvitationProgress {
         let staff: Count?
     }
 
+    /// Returns the coming classes whose newcomers the viewer may invite; nil unless he is a curator or will lead one.
+    static func newcomers(for viewer: UUID, in transaction: borrowing Transaction) throws -> [SchoolClass]? {
+        let schools = try transaction.rows(
+            """
+            select s.id, s.name, bool_or(r.role = 'curator') from role_held r join school s on s.id = r.school_id
+            where r.person_id = \(viewer) and not r.ended
+                and exists (select from year_change y where y.school_id = s.id and y.state = 'scheduled')
+            group by s.id order by s.name, s.id
+            """, as: UUID.self, String.self, Bool.self)
+        var found: [SchoolClass]?
+        for (school, name, isCurator) in schools {
+            let own = try ComingClass.all(at: school, in: transaction).filter { isCurator || $0.teachers.contains(viewer) }
+            guard !own.isEmpty else { continue }
+            let people: [ClassPerson] = try ClassPeople.read(
+                newcomers: own.flatMap(\.newcomers), now: Date(timeIntervalSince1970: 0), in: transaction)
+            let awaiting: [SchoolClass] = own.filter { !$0.newcomers.isEmpty }.map { coming in
+                let invited: [ClassPerson] = people.filter { coming.newcomers.contains($0.childID) }
+                return SchoolClass(
+                    id: coming.id, name: coming.name, schoolID: school, schoolName: name,
+                    registered: invited.count(where: \.isRegistered), all: invited.count)
+            }
+            found = (found ?? []) + awaiting
+        }
+        return found
+    }
+
     static func read(for viewer: UUID, in transaction: borrowing Transaction) throws -> [School] {
         let whole = try SchoolsOf.keeper(viewer, [.curator], in: transaction)
         let own = try transaction.rows(

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -15,11 +16,17 @@ struct InvitationRoutes: Sendable {
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/invitations", .issueInvitations, about: .anySchool) { visit in
-            let viewer = visit.viewer.personID
-            let schools = try await cabinet.database.read { try InvitationProgress.read(for: viewer, in: $0) }
-            return InvitationsPage(visit, schools)
+        book.page("/identity/invitations", .inviteNewcomers, about: .anySchool) { visit in
+            let viewer: Viewer = visit.viewer
+            return try await cabinet.database.read { tx -> InvitationsPage in
+                let newcomers = try InvitationProgress.newcomers(for: viewer.personID, in: tx)
+                let places: [RoleHeld] = try Directory.places(of: viewer, .issueInvitations, in: tx)
+                guard newcomers != nil || !places.isEmpty else { throw Problem.notFound }
+                let schools = try InvitationProgress.read(for: viewer.personID, in: tx)
+                return InvitationsPage(visit, schools, newcomers: newcomers ?? [])
+            }
         }
+        addNewcomers(to: &book)
         book.page(
             "/identity/classes/{class}/invitations", .issueInvitations, about: .schoolClass(parameter: "class"), inputs: Self.family
         ) { visit in
@@ -51,6 +58,40 @@ struct InvitationRoutes: Sendable {
             guard let (classID, schoolID) = place else { throw Problem.notFound }
             return .seeOther(
                 classID.map { Routes.address("/identity/classes/{class}/invitations", $0) } ?? Routes.address("/identity/schools/{school}/invitations", schoolID))
+        }
+    }
+
+    private func addNewcomers(to book: inout RouteBook) {
+        let path: String = "/identity/classes/{class}/newcomers/invitations"
+        book.page(path, .inviteNewcomers, about: ComingClass.subject) { try await newcomersPage($0) }
+        book.post(path, .inviteNewcomers, about: ComingClass.subject) { visit in
+            let heading: String = try await newcomersPage(visit).heading
+            return try await sheets(visit, .newcomers(of: visit.uuid("class")), kinds: [.pupil, .guardian], heading: heading)
+        }
+        book.post(path + "/{invitation}/revocation", .inviteNewcomers, about: ComingClass.subject) { visit in
+            let classID: UUID = try visit.uuid("class")
+            let command = RevokeInvitation(id: try visit.uuid("invitation"), by: visit.viewer.personID, now: visit.now)
+            try await cabinet.database.transaction { tx in
+                let child: UUID? = try tx.first(
+                    "select child_id from invitation where id = \(command.id) and kind in ('pupil', 'guardian')",
+                    as: UUID.self)
+                guard let child, try ComingClass.read(classID, in: tx)?.newcomers.contains(child) == true else {
+                    throw Problem.notFound
+                }
+                try command.run(in: tx)
+            }
+            return .seeOther(Routes.address("/identity/classes/{class}/newcomers/invitations", classID))
+        }
+    }
+
+    private func newcomersPage(_ visit: Visit) async throws -> ClassInvitationsPage {
+        let id: UUID = try visit.uuid("class")
+        let now: Date = visit.now
+        return try await cabinet.database.read { tx -> ClassInvitationsPage in
+            guard let coming = try ComingClass.read(id, in: tx) else { throw Problem.notFound }
+            return try ClassInvitationsPage(
+                visit, classID: id, name: coming.name, ClassPeople.read(newcomers: coming.newcomers, now: now, in: tx),
+                CodeTrail.read(.newcomers(coming.newcomers), now: now, in: tx), isComing: true)
         }
     }
 

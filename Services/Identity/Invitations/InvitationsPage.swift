@@ -26,10 +26,18 @@ struct InvitationsPage: Page {
     let title: String
     let section = "invitations"
     let schools: [School]
+    /// Next year's classes that await newcomers.
+    let coming: [SchoolClass]
     let isEmpty: Bool
     let empty: StateBlock
 
-    init(_ visit: Visit, _ schools: [InvitationProgress.School]) {
+    init(_ visit: Visit, _ schools: [InvitationProgress.School], newcomers: [InvitationProgress.SchoolClass] = []) {
+        let namesSchools: Bool = Set(newcomers.map(\.schoolID)).count > 1
+        coming = newcomers.map { item in
+            SchoolClass(
+                id: item.id, name: item.name.description + (namesSchools ? ", \(item.schoolName)" : ""),
+                progress: visit.progress(item.registered, of: item.all))
+        }
         title = visit.tr("Invitations")
         self.schools = schools.map { school in
             School(
@@ -43,7 +51,7 @@ struct InvitationsPage: Page {
                         progress: visit.progress($0.registered, of: $0.all))
                 })
         }
-        isEmpty = schools.isEmpty
+        isEmpty = schools.isEmpty && newcomers.isEmpty
         empty = .empty(visit.tr("No classes"), visit.tr("Here are the classes that you may invite; none is yours yet."))
     }
 }
@@ -75,6 +83,7 @@ struct ClassInvitationsPage: Page {
         let until: String
         /// Who issued it, and when.
         let origin: String?
+        let revocation: String
     }
 
     struct Used: Encodable, Sendable {
@@ -108,6 +117,8 @@ struct ClassInvitationsPage: Page {
     private(set) var openCount = 0
     /// How many rows have registered whole; nil for none.
     private(set) var registered: Int?
+    /// What stands in place of the list where a coming class awaits nobody.
+    private(set) var nobody: String?
     /// Names the staff whom the reader may not invite.
     private(set) var aboveReader: String?
     /// Listed parents who may have another account. The curator decides: a father may have entered the mother's code.
@@ -122,13 +133,22 @@ struct ClassInvitationsPage: Page {
     }
 
     /// A class: one row per pupil, with himself and his guardians.
-    init(_ visit: Visit, classID: UUID, name: ClassName, _ people: [ClassPerson], _ trail: [CodeTrail], isOneFamily: Bool = false) {
+    ///
+    /// - Parameter isComing: whether the people are those whom the class awaits with the change of year.
+    init(
+        _ visit: Visit, classID: UUID, name: ClassName, _ people: [ClassPerson], _ trail: [CodeTrail],
+        isOneFamily: Bool = false, isComing: Bool = false
+    ) {
         single = isOneFamily ? nil : visit.tr("Only this family")
         wholeClass = isOneFamily ? Routes.address("/identity/classes/{class}/invitations", classID) : nil
-        heading = visit.tr("Class %@", name.description)
+        heading = isComing ? visit.tr("Newcomers of %@", name.description) : visit.tr("Class %@", name.description)
         title = heading
-        action = Routes.address("/identity/classes/{class}/invitations", classID)
-        consents = Routes.address("/identity/classes/{class}/consents", classID)
+        action =
+            isComing
+            ? Routes.address("/identity/classes/{class}/newcomers/invitations", classID)
+            : Routes.address("/identity/classes/{class}/invitations", classID)
+        nobody = isComing && people.isEmpty ? visit.tr("This class awaits no newcomers now.") : nil
+        consents = isComing ? nil : Routes.address("/identity/classes/{class}/consents", classID)
         progress = visit.progress(people.count { $0.isRegistered }, of: people.count)
         var order: [UUID] = []
         var families: [UUID: [ClassPerson]] = [:]
@@ -158,7 +178,13 @@ struct ClassInvitationsPage: Page {
             let who = person.kind == .pupil
                 ? child
                 : [person.name?.full ?? visit.tr("parent"), child].joined(separator: " · ")
-            return Open(id: id, who: who, until: visit.tr("good until %@", visit.lastDay(until)), origin: visit.origin(of: id, in: trail))
+            let revocation: String =
+                isComing
+                ? Routes.address("/identity/classes/{class}/newcomers/invitations/{invitation}/revocation", classID, id)
+                : Routes.address("/identity/invitations/{invitation}/revocation", id)
+            return Open(
+                id: id, who: who, until: visit.tr("good until %@", visit.lastDay(until)),
+                origin: visit.origin(of: id, in: trail), revocation: revocation)
         }
         hasOpen = !open.isEmpty
         for person in people where !person.isRegistered {
@@ -202,7 +228,9 @@ struct ClassInvitationsPage: Page {
         open = staff.compactMap { person in
             guard !person.isRegistered, let id = person.invitationID, let until = person.expiresAt else { return nil }
             return Open(
-                id: id, who: person.name.full, until: visit.tr("good until %@", visit.lastDay(until)), origin: visit.origin(of: id, in: trail))
+                id: id, who: person.name.full, until: visit.tr("good until %@", visit.lastDay(until)),
+                origin: visit.origin(of: id, in: trail),
+                revocation: Routes.address("/identity/invitations/{invitation}/revocation", id))
         }
         hasOpen = !open.isEmpty
         used = visit.used(trail)

@@ -28,6 +28,8 @@ struct IssueInvitations: Sendable {
     enum Circle: Sendable, Equatable {
         case schoolClass(UUID)
         case staff(school: UUID)
+        /// The children whom a class awaits with the change of year.
+        case newcomers(of: UUID)
     }
 
     let circle: Circle
@@ -97,11 +99,16 @@ struct IssueInvitations: Sendable {
     private func candidates(in transaction: borrowing Transaction) throws -> [Candidate] {
         switch circle {
         case .schoolClass(let id): try ofClass(id, in: transaction)
+        case .newcomers(let id):
+            try ofClass(id, newcomers: ComingClass.read(id, in: transaction)?.newcomers ?? [], in: transaction)
         case .staff(let school): try ofStaff(school, in: transaction)
         }
     }
 
-    private func ofClass(_ classID: UUID, in transaction: borrowing Transaction) throws -> [Candidate] {
+    /// - Parameter newcomers: who is invited in place of the class's present pupils.
+    private func ofClass(
+        _ classID: UUID, newcomers: [UUID]? = nil, in transaction: borrowing Transaction
+    ) throws -> [Candidate] {
         guard let (schoolID, schoolName, grade, letter) = try transaction.first(
             "select s.id, s.name, c.grade, c.letter from class c join school s on s.id = c.school_id where c.id = \(classID)",
             as: UUID.self, String.self, Int.self, String.self)
@@ -109,7 +116,12 @@ struct IssueInvitations: Sendable {
         let className = ClassName(grade: grade, letter: letter)
         let expiresAt = now.addingTimeInterval(Self.goodFor)
         var result: [Candidate] = []
-        let people = try ClassPeople.read(classID, now: now, in: transaction)
+        let people: [ClassPerson] =
+            if let newcomers {
+                try ClassPeople.read(newcomers: newcomers, now: now, in: transaction)
+            } else {
+                try ClassPeople.read(classID, now: now, in: transaction)
+            }
         // A pupil neither pays nor sees money (ID-35).
         let codes = try transaction.paymentCodes(of: people.filter { $0.kind == .guardian }.map(\.childID), school: schoolID)
         for person in people {
@@ -118,8 +130,8 @@ struct IssueInvitations: Sendable {
             else { continue }
             result.append(
                 Candidate(
-                    kind: person.kind, schoolID: schoolID, classID: classID, childID: person.childID,
-                    personID: person.personID,
+                    kind: person.kind, schoolID: schoolID, classID: newcomers == nil ? classID : nil,
+                    childID: person.childID, personID: person.personID,
                     issued: IssuedInvitation(
                         code: .random(), kind: person.kind, personName: person.name, personNumber: person.number,
                         childName: person.childName, childNumber: person.childNumber, className: className,

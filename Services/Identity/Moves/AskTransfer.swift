@@ -21,7 +21,7 @@ struct AskTransfer: Sendable {
             as: UUID.self, UUID?.self, Bool.self)
         // A leaver comes from his last school and from no class. A newcomer who waits for his order has no school yet.
         let from = pupil.flatMap { school, schoolClass, hasLeft in
-            hasLeft && schoolClass == nil ? nil : TransferRule.Place(schoolID: school, classID: hasLeft ? nil : schoolClass)
+            schoolClass == nil ? nil : TransferRule.Place(schoolID: school, classID: hasLeft ? nil : schoolClass)
         }
         let target = try transaction.first(
             "select c.school_id, c.id from class c join school s on s.id = c.school_id where c.id = \(classID) and not c.ended and not s.ended",

@@ -85,13 +85,21 @@ struct NewOrderPage: Page {
         }
         self.namesakes = namesakes
         let fields = Self.fields(kind, isNewChild: kind == .enrolment && pupils.isEmpty, classes: classes, form)
-        let council = kind.concludesYear ? [form.field(inputs.councilNumber), form.field(inputs.councilDay)] : []
+        let council: [Field] = Self.councilFields(kind, form)
         let number = form.field(
             inputs.line.paper.number, hint: visit.tr("Without a number the movement is made all the same, and waits for one."))
         let papers = [number, form.field(inputs.line.paper.day, visit.today)] + council
         (self.fields, self.papers) = isChoosing ? ([], []) : (fields, papers)
-        (isPromotion, isConditional) = (kind == .promotion, reader[inputs.isConditional] ?? false)
+        (isPromotion, isConditional) = (kind == .promotion || kind == .leaving && !council.isEmpty, reader[inputs.isConditional] ?? false)
         refusal = namesakes == nil ? form.errors.withoutField(among: isChoosing ? [] : fields + papers) : nil
+    }
+
+    /// The council's minutes, which from May to October may also conclude the year of a leaver.
+    private static func councilFields(_ kind: OrderKind, _ form: FormRenderer) -> [Field] {
+        guard !kind.concludesYear else { return [form.field(inputs.councilNumber), form.field(inputs.councilDay)] }
+        guard kind == .leaving, (5...10).contains(form.visit.today.month) else { return [] }
+        let hint: String = form.visit.tr("Only if the council has promoted the pupil, or he has finished a level.")
+        return [form.field(inputs.councilNumber, hint: hint), form.field(inputs.councilDay)]
     }
 
     private static func fields(_ kind: OrderKind, isNewChild: Bool, classes: [(value: UUID?, title: String)], _ form: FormRenderer)

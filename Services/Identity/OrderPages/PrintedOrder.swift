@@ -18,7 +18,7 @@ extension StoredOrder {
         func key(of listed: ListedLine) -> Item {
             let line: OrderLine = listed.line
             return Item(
-                kind: line.kind, day: line.effectiveOn, isConditional: line.isConditional,
+                kind: line.kind, day: line.effectiveOn, isConditional: line.kind == .promotion && line.isConditional,
                 grounds: grounds(of: line, visit))
         }
         var blocks: [OfficialPaper.Block] = isCancelled ? [.heading(visit.tr("The order is cancelled."))] : []
@@ -48,7 +48,8 @@ extension StoredOrder {
 
     /// Returns what a line rests on; a blank to fill in by hand where the school's wording would not be true.
     private func grounds(of line: OrderLine, _ visit: Visit) -> String {
-        if let council = line.council {
+        // The council has promoted a summer leaver; it has not sent him away.
+        if let council = line.council, line.kind != .leaving || line.reason == .finished {
             return visit.tr("the council's decision, minutes № %@ of %@", council.number, visit.paperDate(council.day))
         }
         switch (line.kind, line.reason) {

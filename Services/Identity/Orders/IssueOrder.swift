@@ -70,11 +70,18 @@ struct IssueOrder: Sendable {
         line.toClassID = kind.endsStudies ? nil : toClassID
         line.reason = kind == .graduation ? .finished : kind == .leaving ? reason : nil
         line.elsewhere = kind == .enrolment || kind.endsStudies ? elsewhere : nil
-        if kind.concludesYear {
+        if concludesYear {
             // In June as in September, it is the school year that began in the calendar year before.
-            (line.year, line.council, line.isConditional) = (effectiveOn.year - 1, council, kind == .promotion && isConditional)
+            (line.year, line.council) = (effectiveOn.year - 1, council)
+            line.isConditional = isConditional && (kind == .promotion || kind == .leaving && reason != .finished)
         }
         return line
+    }
+
+    /// Whether the order records the council's decision, as it does for a pupil who leaves with his year finished.
+    private var concludesYear: Bool {
+        guard kind == .leaving else { return kind.concludesYear }
+        return (5...10).contains(effectiveOn.month) && (reason == .finished || council != nil)
     }
 
     /// MV-4: expulsion is possible from the age of 15.

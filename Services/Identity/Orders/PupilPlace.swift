@@ -11,6 +11,7 @@ struct PupilPlace: Sendable, Equatable {
     /// The pupil's class, or the last class after leaving; nil for a newcomer before the first day.
     var classID: UUID?
     var since: Day?
+    /// Whether he is in no class: he has left, or is a newcomer before his first day.
     var hasLeft: Bool
     /// The pupil's earlier stays in classes, oldest first.
     var past: [PastClass] = []
@@ -68,7 +69,8 @@ extension PupilPlace {
         if locking { try tx.execute("select from pupil where person_id = any(\(pupils)) order by person_id for update") }
         return try tx.records(
             """
-            select u.person_id, u.school_id, u.class_id, u.since_on, u.ended, p.surname = \(ErasedName.surname) as is_erased,
+            select u.person_id, u.school_id, u.class_id, u.since_on, u.ended or u.class_id is null as ended,
+                p.surname = \(ErasedName.surname) as is_erased,
                 coalesce((select jsonb_agg(jsonb_build_object(
                         'schoolID', c.school_id, 'classID', c.class_id, 'from', c.from_on, 'until', c.until_on) order by c.until_on)
                     from past_class c where c.person_id = u.person_id), '[]'::jsonb) as past
@@ -117,8 +119,8 @@ extension PupilPlace {
             // Codes that wait for his family are the new class's business now.
             """
             update invitation i set class_id = u.class_id from pupil u
-            where u.person_id = any(\(ids)) and not u.ended and i.child_id = u.person_id and i.class_id <> u.class_id
-                and i.used_at is null and i.revoked_at is null
+            where u.person_id = any(\(ids)) and not u.ended and i.child_id = u.person_id and i.kind <> 'family'
+                and (i.class_id is null or i.class_id <> u.class_id and i.used_at is null) and i.revoked_at is null
             """,
         ])
         touched.people.formUnion(ids)

@@ -49,7 +49,11 @@ struct DismissPupil: Sendable {
         let movements = try Movements(of: [personID], in: transaction)
         if let earlierDay, let since = try dates.since(in: transaction), earlierDay <= since { throw EntryRefused.leavesBeforeComing }
         // Whose affair it was is known only before.
-        let school = try transaction.first("select school_id from pupil where person_id = \(personID) and not ended", as: UUID.self)
+        let place = try transaction.first(
+            "select school_id, class_id from pupil where person_id = \(personID) and not ended",
+            as: UUID.self, UUID?.self)
+        if let place, place.1 == nil { throw EntryRefused.hasNotCome }
+        let school: UUID? = place?.0
         let left = try PupilsLeave(pupils: [personID], source: .page, now: now).run(&touched, outbox, in: transaction)
         guard !left.isEmpty else { return }
         if let earlierDay { try dates.end(before: earlierDay, in: transaction) }

@@ -26,7 +26,7 @@ struct EndMissing: Sendable {
             let missing = try transaction.rows(
                 """
                 select u.person_id from pupil u join person p on p.id = u.person_id
-                where not u.ended and u.school_id = any(\(named))
+                where not u.ended and u.class_id is not null and u.school_id = any(\(named))
                   and (u.school_id = any(\(Array(unnumbered))) or p.roster_number not like '0-%') and p.roster_number is not null
                   and not exists (
                       select from unnest(\(roster.pupils.map { schools[$0.content.school] })::uuid[],

@@ -77,7 +77,8 @@ struct PupilIndex: Sendable {
         PupilIndex(
             try transaction.records(
                 """
-                select n.number, p.surname, p.given_name, p.patronymic, p.birth_on, c.grade, c.letter, u.ended, n.is_borrowed
+                select n.number, p.surname, p.given_name, p.patronymic, p.birth_on, c.grade, c.letter, n.is_borrowed,
+                    u.ended or u.class_id is null as ended
                 from pupil u join person p on p.id = u.person_id join school s on s.id = u.school_id left join class c on c.id = u.class_id
                     join list_number n on n.person_id = p.id and n.school_id = s.id
                 where s.code = \(school)

@@ -210,6 +210,8 @@ struct SignedInPerson: Sendable, Equatable {
     var hasClasses: Bool = true
     var hasGuard: Bool = true
     var hasLibrarian: Bool = true
+    /// Whether a scheduled change of year will give him a class.
+    var willLeadClass: Bool = false
 
     static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
         let children = try transaction.records(
@@ -247,7 +249,12 @@ struct SignedInPerson: Sendable, Equatable {
             select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil,
                 exists (select from class where school_id = \(workplaces)) as has_classes,
                 exists (\(colleagues) and role = 'guard') as has_guard,
-                exists (\(colleagues) and role = 'librarian') as has_librarian
+                exists (\(colleagues) and role = 'librarian') as has_librarian,
+                exists (
+                    select from year_change y
+                    where y.school_id = \(workplaces) and y.state = 'scheduled' and p.id in (
+                        select (t ->> 'personID')::uuid from jsonb_array_elements(y.coming -> 'teachers') t)
+                ) as will_lead_class
             from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
             """
         ) { row in
@@ -257,7 +264,8 @@ struct SignedInPerson: Sendable, Equatable {
                 closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open),
                 rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
                 rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) },
-                hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"])
+                hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"],
+                willLeadClass: row["will_lead_class"])
         }
     }
 }

@@ -86,7 +86,8 @@ enum StaffSections {
         // Where a municipality keeps the certificates, this page still leads an accountant to what they owe his organisation.
         let owed = kept.isEmpty && person.roles.contains(.accountant) ? ["certificate-money"] : []
         let usable: [String] = of(person.roles).filter { isUsable($0, by: person) }
-        return usable + kept + owed + opened(ofOrganisations, by: person.rolesAtOrganisations)
+        let coming: [String] = person.willLeadClass && !usable.contains("invitations") ? ["invitations"] : []
+        return usable + coming + kept + owed + opened(ofOrganisations, by: person.rolesAtOrganisations)
     }
 
     /// Whether his schools have what a section needs. Its pages open by their addresses in any case.

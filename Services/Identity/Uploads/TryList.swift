@@ -80,7 +80,7 @@ struct TriedList: Sendable {
         let found = try await database.dryRun { transaction -> Found in
             let pupils =
                 try transaction.first(
-                    "select count(*) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
+                    "select count(class_id) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
             let (report, trace) = try trial.run(in: transaction, outbox)
             let added = try ListedPerson.first(shown, of: trace.added, in: transaction)
             let changed = try ListedPerson.first(shown, of: trace.changed, in: transaction)
@@ -132,7 +132,7 @@ struct TakeList: Sendable {
     func run(
         in transaction: borrowing Transaction, _ outbox: Outbox, counted: @escaping @Sendable (Int) -> Void
     ) throws -> ImportRoster.Report {
-        let pupils = try transaction.first("select count(*) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
+        let pupils = try transaction.first("select count(class_id) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
         var list = list
         list.counted = counted
         // In small steps, so that whoever waits sees them.

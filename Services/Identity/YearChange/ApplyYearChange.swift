@@ -27,7 +27,9 @@ struct ApplyYearChange {
         _ = try CarryOutLines(lines: OrderLine.ofChange(change.id, in: tx).map(\.id), now: now).run(&touched, outbox, in: tx)
         try touched.publish(to: outbox, in: tx)
         try RightsOf.changed(ClassRoles.give(as: written, of: change, in: tx), in: tx, outbox)
-        try NewcomersAdults.enter(of: written.newcomers, change, in: tx, outbox)
+        let unentered: [ExpectedPupil] = written.newcomers.filter { !$0.isEntered || $0.refusal != nil }
+        try NewcomersAdults.enter(of: unentered, change, in: tx, outbox)
+        try AwaitedPupils.keep(only: [], at: change.schoolID, now: now, in: tx, outbox)
         try noteSteps(written, in: tx)
 
         let applied = YearChange.Applied(day: day, classes: written.classSteps, tally: YearTally(written.plan))

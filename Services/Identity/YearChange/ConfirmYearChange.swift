@@ -30,13 +30,13 @@ struct ConfirmYearChange: Sendable {
         )
         let orders = YearOrders(change: change, now: now, refusesNumbers: true)
         guard day > today else { return try ApplyYearChange(orders: orders).run(in: tx, outbox) }
-        _ = try orders.write(in: tx, outbox)
+        _ = try orders.writeAhead(in: tx, outbox)
         try Audit.note(.yearScheduled, by: by, school: school, detail: ["first day of the year": day.iso], at: now, in: tx)
         try YearChangeFacts.changed(change.id, at: now, to: outbox, in: tx)
     }
 }
 
-/// Unschedules a change of year and cancels its orders; the school's choices stay.
+/// Unschedules a change of year: cancels its orders and awaits its newcomers no more. The school's choices stay.
 struct WithdrawYearChange: Sendable {
     let school: UUID
     let by: UUID
@@ -48,6 +48,8 @@ struct WithdrawYearChange: Sendable {
         let change = try YearChange.edit(at: school, on: today, in: tx, outbox)
         guard change.state == .scheduled else { return }
         try YearOrders.cancel(OrderLine.ofChange(change.id, in: tx), now: now, in: tx, outbox)
+        try AwaitedPupils.keep(only: [], at: school, now: now, in: tx, outbox)
+        try RightsOf.changed(NewcomersAdults.takeBack(of: change, in: tx), in: tx, outbox)
         try YearOrders.closeClasses(openedBy: change, in: tx, outbox)
         try tx.execute(
             "update year_change set state = case when times_applied > 0 then 'undone' else 'prepared' end where id = \(change.id)")

@@ -7,18 +7,53 @@ import Postgres
 import Service
 
 /// Applies each scheduled change of year when its school's day has come. The lock of its row makes that once, however many copies run.
+///
+/// Until that day it lets the plan follow the pupils who come, leave or move in other ways, and the class teachers.
 struct DueYearChanges: RepeatedWork {
     static let name = "changes of year"
     let database: Database
     let outbox: Outbox
     let logger: Logger
 
-    var pause: Duration { .seconds(30) }
+    var pause: Duration { .seconds(10) }
 
     func round() async throws -> Int { try await run(at: Date()) }
 
     /// - Returns: how many were applied.
     func run(at now: Date) async throws -> Int {
+        let applied: Int = try await apply(at: now)
+        try await follow(at: now)
+        return applied
+    }
+
+    /// SQL about the `year_change` row `y`: a value that differs whenever something outside it may alter its plan.
+    private static let digest: SQL = """
+        md5(concat_ws(' ',
+            (select (count(*), sum(version)) from pupil where school_id = y.school_id),
+            (select (count(*), sum(version)) from class where school_id = y.school_id),
+            (select (count(*), sum(version)) from order_line where school_id = y.school_id and change_id is null),
+            array(select (id, person_id) from role_held where school_id = y.school_id and not ended order by id)))
+        """
+
+    private func follow(at now: Date) async throws {
+        let stale = try await database.rows(
+            """
+            select y.id, y.school_id from year_change y join school s on s.id = y.school_id
+            where y.state = 'scheduled' and not s.ended and y.followed_from is distinct from \(Self.digest)
+            order by y.id
+            """, as: UUID.self, UUID.self)
+        _ = try await Round.each("school", of: stale, id: { _, school in school }, in: database) { id, _ in
+            try await database.transaction { [outbox] tx -> Int in
+                guard let change = try YearChange.lock(id, in: tx) else { return 0 }
+                // The digest first: what commits while the plan is read changes it again.
+                try tx.execute("update year_change y set followed_from = \(Self.digest) where id = \(id)")
+                try YearOrders.follow(change, now: now, in: tx, outbox)
+                return 1
+            }
+        }
+    }
+
+    private func apply(at now: Date) async throws -> Int {
         let due = try await database.records(
             """
             select c.id, c.school_id, c.day_on, s.time_zone from year_change c join school s on s.id = c.school_id

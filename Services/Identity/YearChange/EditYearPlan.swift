@@ -96,7 +96,12 @@ struct EditYearPlan: Sendable {
     /// Removes children from the newcomers expected at the change of year.
     func remove(newcomers: [UUID], in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let change = try YearChange.edit(at: school, on: today, in: tx, outbox)
-        try tx.execute("delete from year_change_newcomer where change_id = \(change.id) and id = any(\(newcomers))")
+        let own: [UUID] = try tx.rows(
+            "select id from year_change_newcomer where change_id = \(change.id) and id = any(\(newcomers))",
+            as: UUID.self)
+        try AwaitedPupils.strike(own, now: now, in: tx, outbox)
+        try RightsOf.changed(NewcomersAdults.takeBack(of: change, only: own, in: tx), in: tx, outbox)
+        try tx.execute("delete from year_change_newcomer where id = any(\(own)::uuid[])")
         try YearOrders.follow(change, now: now, in: tx, outbox)
     }
 

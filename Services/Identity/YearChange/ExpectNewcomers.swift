@@ -78,7 +78,8 @@ struct ExpectNewcomers: Sendable {
         report.badLines += understood.bad
         let owners = try tx.rows(
             """
-            select n.number, u.ended, p.birth_on from list_number n join person p on p.id = n.person_id
+            select n.number, u.ended or u.person_id is not null and u.class_id is null, p.birth_on
+            from list_number n join person p on p.id = n.person_id
                 left join pupil u on u.person_id = p.id and u.school_id = \(school)
             where n.school_id = \(school) and n.number = any(\(understood.lines.map(\.content.person.number)))
             """, as: String.self, Bool?.self, Day?.self)

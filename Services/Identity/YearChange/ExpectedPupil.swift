@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Tables
 
-/// A child who comes with the change of year. Until it is applied no other service knows him or his parents.
+/// A child who comes with the change of year. No other service knows him or his parents until it is scheduled.
 struct ExpectedPupil: Sendable, Equatable {
     struct Adult: Codable, Sendable, Equatable {
         /// The adult's number in the school's lists; empty if there is none.
@@ -27,18 +27,21 @@ struct ExpectedPupil: Sendable, Equatable {
     var personID: UUID?
     /// Whether the child already attends the school, and so is not enrolled again.
     var isPresent: Bool = false
-    /// Why one of his adults was not taken when the change was applied.
+    /// Why one of his adults was not taken.
     var refusal: Sentence?
+    /// Whether his adults have been entered as they stand here.
+    var isEntered: Bool = false
 
     /// Returns the newcomers of a change of year, sorted by class and name.
     static func all(of change: YearChange, in tx: borrowing Transaction) throws -> [ExpectedPupil] {
         try tx.records(
             """
             with known as materialized (
-                select p.id, p.roster_number, p.birth_on, \(SQL.folded("p.surname || ' ' || p.given_name")) as name, u.ended
+                select p.id, p.roster_number, p.birth_on, \(SQL.folded("p.surname || ' ' || p.given_name")) as name,
+                    u.ended or u.class_id is null as ended
                 from pupil u join person p on p.id = u.person_id where u.school_id = \(change.schoolID))
             select n.id, n.roster_number, n.surname, n.given_name, n.patronymic, n.gender, n.birth_on, n.grade, n.letter, n.adults, n.refusal,
-                k.id as person_id, coalesce(not k.ended, false) as is_present
+                n.is_entered, k.id as person_id, coalesce(not k.ended, false) as is_present
             from year_change_newcomer n left join lateral (
                 select k.id, k.ended from known k
                 where k.id = n.person_id
@@ -51,7 +54,8 @@ struct ExpectedPupil: Sendable, Equatable {
             try ExpectedPupil(
                 id: row["id"], number: row["roster_number"], name: row.name(), gender: Gender(rawValue: row["gender"]) ?? .female,
                 birthDate: row["birth_on"], className: row.className(), adults: row["adults", as: JSON<[Adult]>.self].value,
-                personID: row["person_id"], isPresent: row["is_present"], refusal: row["refusal", as: JSON<Sentence>?.self]?.value)
+                personID: row["person_id"], isPresent: row["is_present"], refusal: row["refusal", as: JSON<Sentence>?.self]?.value,
+                isEntered: row["is_entered"])
         }
     }
 
@@ -69,7 +73,8 @@ struct ExpectedPupil: Sendable, Equatable {
             ) as t
             on conflict (id) do update set roster_number = excluded.roster_number, surname = excluded.surname, given_name = excluded.given_name,
                 patronymic = excluded.patronymic, gender = excluded.gender, birth_on = excluded.birth_on, grade = excluded.grade,
-                letter = excluded.letter, adults = excluded.adults, person_id = excluded.person_id, refusal = excluded.refusal
+                letter = excluded.letter, adults = excluded.adults, person_id = excluded.person_id, refusal = excluded.refusal,
+                is_entered = year_change_newcomer.is_entered and year_change_newcomer.adults = excluded.adults
             """)
     }
 }

@@ -14,7 +14,7 @@ enum NewcomersAdults {
         let name: PersonName
     }
 
-    /// Imports the newcomers' parents. Call it once the children are in their classes.
+    /// Imports the newcomers' parents. Call it once the children are awaited or in their classes.
     static func enter(of newcomers: [ExpectedPupil], _ change: YearChange, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard let by = change.confirmedBy, newcomers.contains(where: { !$0.adults.isEmpty }) else { return }
         let children = newcomers.compactMap(\.personID)
@@ -37,7 +37,7 @@ enum NewcomersAdults {
         let scope = ImportScope(school: change.schoolID, by: by, trustsNumbers: true)
         try FreeNumbers(school: change.schoolID, claims: lines.map { NumberClaim($0.content) }).run(in: tx, outbox)
         let meant = try WhoIsMeant(scope: scope).guardians(lines, beside: [], in: tx)
-        let imported = try ImportGuardians(lines: sparingKnownParents(meant.lines, at: change.schoolID, in: tx), scope: scope)
+        let imported = try ImportGuardians(lines: sparingKnownParents(meant.lines, at: change, in: tx), scope: scope)
             .run(in: tx, outbox)
         let refused = meant.bad + imported.report.badLines
         let after = try links(of: children, in: tx)
@@ -59,40 +59,48 @@ enum NewcomersAdults {
         let granted = after.filter { !before.contains([$0.child, $0.guardian]) }
         try tx.execute(
             """
-            update year_change_newcomer n set granted = array(
+            update year_change_newcomer n set is_entered = true, granted = n.granted || array(
                 select guardian from unnest(\(granted.map(\.child))::uuid[], \(granted.map(\.guardian))::uuid[]) as t (child, guardian)
                 where t.child = n.person_id)
-            where n.change_id = \(change.id)
+            where n.id = any(\(newcomers.map(\.id)))
             """)
     }
 
-    /// After an undo, ends the access that the change gave to parents of newcomers who are no longer enrolled.
+    /// Ends the access that the change gave to parents of newcomers who are neither enrolled nor awaited any more.
     ///
+    /// - Parameter only: the newcomers whom it concerns; nil for all.
     /// - Returns: the people whose rights have changed.
-    static func takeBack(of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
+    static func takeBack(of change: YearChange, only: [UUID]? = nil, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let meant: SQL = "n.change_id = \(change.id) and (\(only == nil) or n.id = any(\(only ?? [])::uuid[]))"
         let ended = try tx.rows(
             """
             update guardianship g set ended = true, ended_by = 'roster', is_primary = false
             from year_change_newcomer n join pupil u on u.person_id = n.person_id and u.ended
-            where n.change_id = \(change.id) and g.child_id = n.person_id and g.guardian_id = any(n.granted) and not g.ended
+            where \(meant) and g.child_id = n.person_id and g.guardian_id = any(n.granted) and not g.ended
             returning g.guardian_id, g.child_id
             """, as: UUID.self, UUID.self)
-        try tx.execute("update year_change_newcomer set granted = '{}', refusal = null where change_id = \(change.id)")
+        try tx.execute(
+            "update year_change_newcomer n set granted = '{}', refusal = null, is_entered = false where \(meant)")
         let letIn = try EndGrantsWithGiver(ended: ended.map { ($0.0, $0.1) }).run(in: tx)
         return Set(try ended.map(\.0) + EndMissing.nameFirst(of: ended.map(\.1), in: tx)).union(letIn)
     }
 
     /// Returns the lines with existing parents' stored names and no contacts, so that the import changes neither.
     ///
-    /// What was typed in spring for a younger child is older and often less complete.
-    private static func sparingKnownParents(_ lines: [Roster.Line<GuardianLine>], at school: UUID, in tx: borrowing Transaction) throws
-        -> [Roster.Line<GuardianLine>]
-    {
+    /// What was typed in spring for a younger child is older and often less complete. A parent whom only this change has
+    /// brought can be corrected until he registers.
+    private static func sparingKnownParents(
+        _ lines: [Roster.Line<GuardianLine>], at change: YearChange, in tx: borrowing Transaction
+    ) throws -> [Roster.Line<GuardianLine>] {
+        let school: UUID = change.schoolID
         let parents = try tx.records(
             """
             select n.number, p.surname, p.given_name, p.patronymic, p.gender from list_number n join person p on p.id = n.person_id
             where n.school_id = \(school) and n.number = any(\(lines.map(\.content.person.number)))
-                and exists (select from guardianship g where g.guardian_id = p.id and not g.ended)
+                and (exists (select from login l where l.person_id = p.id) or exists (
+                    select from guardianship g where g.guardian_id = p.id and not g.ended and not exists (
+                        select from year_change_newcomer w
+                        where w.change_id = \(change.id) and w.person_id = g.child_id and p.id = any(w.granted))))
             """
         ) { try RosterPerson(number: $0["number"], name: $0.name(), gender: Gender(rawValue: $0["gender"]) ?? .female) }
         let known = Dictionary(parents.map { ($0.number, $0) }) { first, _ in first }

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -117,6 +118,7 @@ enum YearChangeFacts {
     static func publish(_ id: UUID, to outbox: Outbox, in tx: borrowing Transaction) throws -> YearChangeChanged? {
         let found = try facts("c.id = \(id)", limit: 1, in: tx)
         try outbox.publish(found, in: tx)
+        for fact in found { try Directory.noteComingYear(Received(fact, epoch: outbox.epoch), in: tx) }
         return found.first
     }
 
@@ -128,6 +130,7 @@ enum YearChangeFacts {
         try tx.records(
             """
             select c.id, c.version, c.school_id, c.year, c.state, c.times_applied, c.day_on, c.class_steps, c.applied,
+                case when c.state = 'scheduled' then c.coming end as coming,
                 coalesce((select jsonb_agg(jsonb_build_object(
                         'personID', s.person_id, 'fromClassID', s.from_class_id, 'toClassID', s.to_class_id, 'placeVersion', s.place_version)
                         order by s.person_id)
@@ -143,7 +146,8 @@ enum YearChangeFacts {
             return try YearChangeChanged(
                 changeID: row["id"], version: row["version"], schoolID: row["school_id"], year: row["year"], state: state,
                 timesApplied: row["times_applied"], day: state == .prepared ? nil : applied?.day ?? day,
-                classes: state == .prepared ? [] : applied?.classes ?? classes, pupils: row["pupils", as: JSON<[PupilStep]>.self].value)
+                classes: state == .prepared ? [] : applied?.classes ?? classes, pupils: row["pupils", as: JSON<[PupilStep]>.self].value,
+                coming: row["coming", as: JSON<ComingPlaces>?.self]?.value)
         }
     }
 }

@@ -50,6 +50,9 @@ struct YearChangeForms: Sendable {
         } catch EditYearPlan.Refused.teacher(let name, let text) {
             throw FieldErrors(inputs.teacher.row(name.compact), visit.tr(text))
         }
+        if reader[inputs.isOfPreview] == true {
+            return .seeOther(Routes.address("/identity/schools/{school}/year-change/preview", school))
+        }
         return .seeOther(Routes.address("/identity/schools/{school}/year-change/classes", school, query: ["saved": 1]))
     }
 

@@ -40,6 +40,9 @@ struct YearChangePage: Page {
     let steps: [YearStep]
     /// Each service's progress with the change; empty until the change is applied.
     let parts: [Part]
+    /// What each service still has to prepare; empty unless the change is scheduled.
+    let preparing: [Part]
+    let invitations: String?
     let isFollowed: Bool
     let awaiting: [Awaiting]
     let orders: String?
@@ -84,6 +87,12 @@ struct YearChangePage: Page {
                 fragment: isDone && isApplied ? partner.line(of: school) : nil)
         }
         parts = hasRun ? [first] + others : []
+        let isScheduled: Bool = change.state == .scheduled
+        preparing = (isScheduled ? YearPartner.allCases : []).map {
+            Part(service: $0.rawValue, title: $0.title(visit), isDone: false, fragment: $0.line(of: school))
+        }
+        let hasNewcomers: Bool = isScheduled && (desk.tally?.coming ?? 0) > 0
+        invitations = hasNewcomers && visit.sections.contains("invitations") ? "/identity/invitations" : nil
         isFollowed = hasRun && others.allSatisfy(\.isDone)
         let labels = NameLabels(open.map { .init($0.id, $0.name, className: $0.className) })
         awaiting = open.map { pupil in

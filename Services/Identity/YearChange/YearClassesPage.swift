@@ -15,6 +15,8 @@ struct YearClassesPage: Page {
         /// `7А → 8А, 7Б → 8Б`.
         let summary: String
         let lacksTeacher: Bool
+        /// Whether the teacher of one of its classes would lead another too.
+        let sharesTeacher: Bool
         let isOpen: Bool
         let fields: [Field]
     }
@@ -59,19 +61,14 @@ struct YearClassesPage: Page {
                 label: visit.tr("%@ becomes", schoolClass.name),
                 hint: YearPlan.lastOfLevel.contains(grade) ? visit.tr("Empty: the class finishes school.") : nil)
         }
-        let entries: [(value: UUID?, title: String)] = staff.map { ($0.id, $0.name.full) }
-        let teachers = next.map { name in
-            form.field(
-                inputs.teacher.row(name.compact), plan.teachers(of: name).first, among: entries, blank: visit.tr("nobody yet"),
-                label: visit.tr("Class teacher of %@", name),
-                hint: plan.classes.contains { $0.name == name } ? nil : visit.tr("This class will be opened."))
-        }
+        let teachers: [Field] = next.map { form.teacherField(of: $0, in: plan, among: staff) }
         let names = present.map { inputs.destination.row($0.id.text).name } + next.map { inputs.teacher.row($0.compact).name }
         let steps = present.map { "\($0.name.compact) → \(plan.next(of: $0)?.compact ?? visit.tr("finishes"))" }
         return Grade(
             id: "grade-\(grade)", heading: present.isEmpty ? "→ \(grade + 1)" : next.isEmpty ? "\(grade) →" : "\(grade) → \(grade + 1)",
             summary: (steps + next.filter { plan.sources(of: $0).isEmpty }.map(\.compact)).joined(separator: ", "),
-            lacksTeacher: next.contains(where: unled.contains), isOpen: names.contains { form.errors[$0] != nil },
-            fields: destinations + teachers)
+            lacksTeacher: next.contains(where: unled.contains),
+            sharesTeacher: next.contains(where: plan.sharingClasses.contains),
+            isOpen: names.contains { form.errors[$0] != nil }, fields: destinations + teachers)
     }
 }

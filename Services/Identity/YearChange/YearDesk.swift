@@ -61,6 +61,28 @@ struct YearDesk: Sendable {
     }
 }
 
+extension YearPlan {
+    /// Next year's classes whose teacher would lead another one too.
+    var sharingClasses: [ClassName] { Set(doublyLed.flatMap(\.classes)).sorted() }
+}
+
+extension FormRenderer {
+    /// The choice of who leads one of next year's classes.
+    func teacherField(of name: ClassName, in plan: YearPlan, among staff: [SchoolTeacher]) -> Field {
+        let entries: [(value: UUID?, title: String)] = staff.map { ($0.id, $0.name.full) }
+        let others: [String] = plan.doublyLed.filter { $0.classes.contains(name) }.flatMap(\.classes)
+            .filter { $0 != name }.map(\.compact)
+        let hints: [String?] = [
+            plan.classes.contains { $0.name == name } ? nil : visit.tr("This class will be opened."),
+            others.isEmpty ? nil : visit.tr("The same teacher leads %@.", others.joined(separator: ", ")),
+        ]
+        let hint: String = hints.compactMap(\.self).joined(separator: " ")
+        return field(
+            YearChangeRoutes.classes.teacher.row(name.compact), plan.teachers(of: name).first, among: entries,
+            blank: visit.tr("nobody yet"), label: visit.tr("Class teacher of %@", name), hint: hint.isEmpty ? nil : hint)
+    }
+}
+
 extension YearPlan.Move {
     /// Whether the pupil's outcome differs from that of the class as a whole.
     func isException(in plan: YearPlan) -> Bool {

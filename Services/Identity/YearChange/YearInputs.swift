@@ -9,6 +9,8 @@ struct YearClassInputs: Inputs {
     let destination = Input.line("to-{row}", maximumLength: 40).or("")
     /// The class teacher of each of next year's classes, with the class name as the row.
     let teacher = Input.identifier("teacher-{row}").optional
+    /// Whether the form stands on the preview, and leads back there.
+    let isOfPreview = Input.tick("preview")
 }
 
 /// One decision for the pupils who are ticked.

@@ -56,7 +56,8 @@ struct YearNewcomersPage: Page {
         action = Routes.address("/identity/schools/{school}/year-change/newcomers", school)
         removal = isOpen ? Routes.address("/identity/schools/{school}/year-change/newcomers/removal", school) : nil
         list = isOpen && mayEnter ? Routes.address("/identity/schools/{school}/lists", school, query: ["newcomers": "yes"]) : nil
-        invitations = !isOpen && !expected.isEmpty && visit.sections.contains("invitations") ? "/identity/invitations" : nil
+        let isKnown: Bool = !isOpen || desk.change.state == .scheduled
+        invitations = isKnown && !expected.isEmpty && visit.sections.contains("invitations") ? "/identity/invitations" : nil
         classes = Dictionary(grouping: expected, by: \.className).sorted { $0.key < $1.key }.map { name, children in
             SchoolClass(
                 name: name.description, count: visit.trn(children.count, "%d pupil", "%d pupils"),

@@ -12,6 +12,23 @@ struct YearOrders {
         let classIDs: [ClassName: UUID]
         let classSteps: [ClassStep]
         let newcomers: [ExpectedPupil]
+
+        /// Who will be in which class, in the order of people's identifiers.
+        var coming: ComingPlaces {
+            var pupils: [UUID: ComingPlaces.Place] = [:]
+            func put(_ person: UUID, into name: ClassName?) {
+                pupils[person] = ComingPlaces.Place(personID: person, classID: name.flatMap { classIDs[$0] })
+            }
+            for move in plan.moves { put(move.pupil.id, into: move.to) }
+            for newcomer in newcomers {
+                if let person = newcomer.personID { put(person, into: newcomer.className) }
+            }
+            for (person, name) in plan.enrolled { put(person, into: name) }
+            let teachers: [ComingPlaces.Place] = classIDs.keys.sorted().flatMap { name in
+                plan.teachers(of: name).map { ComingPlaces.Place(personID: $0, classID: classIDs[name]) }
+            }
+            return ComingPlaces(pupils: pupils.values.sorted { $0.personID < $1.personID }, teachers: teachers)
+        }
     }
 
     /// Another order has this number already.
@@ -24,19 +41,35 @@ struct YearOrders {
     /// Whether a number that is taken is refused. Otherwise its lines wait for another.
     var refusesNumbers: Bool = false
 
-    /// Rewrites the orders of a scheduled change to match its plan, after an edit or new results from Journal.
+    /// Rewrites the orders of a scheduled change to match its plan, and publishes what differs.
     static func follow(_ change: YearChange, now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         guard change.state == .scheduled else { return }
-        let stored = try tx.rows("select class_steps from year_change where id = \(change.id)", as: JSON<[ClassStep]>.self)
-        let written = try YearOrders(change: change, now: now).write(in: tx, outbox)
-        if written.classSteps != stored.first?.value { try YearChangeFacts.changed(change.id, at: now, to: outbox, in: tx) }
+        let stored = try tx.first(
+            "select class_steps, coming from year_change where id = \(change.id)",
+            as: JSON<[ClassStep]>.self, JSON<ComingPlaces>?.self)
+        let written: Written = try YearOrders(change: change, now: now).writeAhead(in: tx, outbox)
+        guard written.classSteps != stored?.0.value || written.coming != stored?.1?.value else { return }
+        try YearChangeFacts.changed(change.id, at: now, to: outbox, in: tx)
+    }
+
+    /// Writes the orders of a change that waits for its day, and makes its newcomers known with their parents.
+    func writeAhead(in tx: borrowing Transaction, _ outbox: Outbox) throws -> Written {
+        let written: Written = try write(in: tx, outbox)
+        let awaited: Set<UUID> = try AwaitedPupils.keep(
+            only: written.newcomers.compactMap(\.personID) + written.plan.enrolled.keys, at: change.schoolID, now: now,
+            in: tx, outbox)
+        let unentered = written.newcomers.filter { !$0.isEntered && $0.personID.map(awaited.contains) == true }
+        try NewcomersAdults.enter(of: unentered, change, in: tx, outbox)
+        try tx.execute("update year_change set coming = \(JSON(written.coming)) where id = \(change.id)")
+        return written
     }
 
     func write(in tx: borrowing Transaction, _ outbox: Outbox) throws -> Written {
         let plan = try YearPlan.read(change, in: tx)
         let ids = try openClasses(of: plan, in: tx, outbox)
-        let newcomers = try identify(plan.arriving, in: tx)
-        let wanted = plan.moves.compactMap { line(for: $0, ids) } + newcomers.compactMap { line(for: $0, ids) }
+        let newcomers = try identify(plan.arriving, in: tx, outbox)
+        let wanted =
+            plan.moves.compactMap { line(for: $0, of: plan, ids) } + newcomers.compactMap { line(for: $0, ids) }
         let present = try OrderLine.ofChange(change.id, in: tx)
         let wantedFacts = Set(wanted.map(Facts.init))
         let kept = present.filter { wantedFacts.contains(Facts($0)) }
@@ -53,6 +86,8 @@ struct YearOrders {
             for place in places { missing[place].orderID = order }
         }
         if !missing.isEmpty { try Orders.write(missing, outbox, in: tx) }
+
+        try SummerLeavers(change: change, plan: plan).conclude(in: tx, outbox)
 
         let fed = Set(plan.movingClasses.compactMap(plan.next))
         let steps =
@@ -108,7 +143,9 @@ struct YearOrders {
     }
 
     /// Returns the newcomers with person IDs, which orders need; unknown children are stored without being published.
-    private func identify(_ arriving: [ExpectedPupil], in tx: borrowing Transaction) throws -> [ExpectedPupil] {
+    private func identify(
+        _ arriving: [ExpectedPupil], in tx: borrowing Transaction, _ outbox: Outbox
+    ) throws -> [ExpectedPupil] {
         let taken = try RosterKnown.people(arriving.compactMap(\.number), at: change.schoolID, in: tx)
         var newcomers = arriving
         for place in newcomers.indices where newcomers[place].personID == nil {
@@ -120,14 +157,18 @@ struct YearOrders {
         }
         try ExpectedPupil.save(newcomers, of: change, in: tx)
         // A name that was corrected after the order was written.
-        try tx.execute(
+        let renamed = try tx.rows(
             """
             update person p set surname = n.surname, given_name = n.given_name, patronymic = n.patronymic, gender = n.gender,
                 birth_on = n.birth_on, version = p.version + 1
             from year_change_newcomer n
-            where n.change_id = \(change.id) and p.id = n.person_id and p.ended
+            where n.change_id = \(change.id) and p.id = n.person_id
+                and (p.ended or exists (select from pupil u where u.person_id = p.id and u.class_id is null))
                 and (p.surname, p.given_name, p.patronymic, p.gender, p.birth_on) is distinct from (n.surname, n.given_name, n.patronymic, n.gender, n.birth_on)
-            """)
+            returning p.id, p.ended
+            """, as: UUID.self, Bool.self)
+        let known: Set<UUID> = Set(renamed.filter { !$0.1 }.map(\.0))
+        if !known.isEmpty { try TouchedPeople(people: known).publish(to: outbox, in: tx) }
         return newcomers
     }
 
@@ -141,16 +182,19 @@ struct YearOrders {
         }
     }
 
-    private func line(for move: YearPlan.Move, _ ids: [ClassName: UUID]) -> OrderLine? {
+    private func line(for move: YearPlan.Move, of plan: YearPlan, _ ids: [ClassName: UUID]) -> OrderLine? {
         guard move.pupil.ownOrder == nil, let kind = move.decision.orderKind else { return nil }
-        let isCouncils = kind != .leaving || move.choice.reason == .finished
+        let hasDebts: Bool = !move.pupil.debts.isEmpty
+        let passes: Bool = !move.pupil.isPlaced && plan.passes(move.from.grade, withDebts: hasDebts)
+        let isCouncils: Bool = kind != .leaving || move.choice.reason == .finished || passes
         return OrderLine(
             schoolID: change.schoolID, personID: move.pupil.id, kind: kind, effectiveOn: change.expectedDay,
             fromClassID: move.pupil.classID,
             toClassID: move.to.flatMap { ids[$0] }, reason: kind == .graduation ? .finished : move.choice.reason,
             elsewhere: move.choice.elsewhere,
             year: isCouncils ? change.year : nil, council: isCouncils ? change.papers.council : nil,
-            isConditional: move.decision == .conditional, changeID: change.id)
+            isConditional: move.decision == .conditional || kind == .leaving && isCouncils && hasDebts,
+            changeID: change.id)
     }
 
     private func line(for newcomer: ExpectedPupil, _ ids: [ClassName: UUID]) -> OrderLine? {
@@ -167,11 +211,13 @@ struct YearOrders {
         let words: [String?]
         let day: Day
         let isConditional: Bool
+        let year: Int?
 
         init(_ line: OrderLine) {
             places = [line.personID, line.fromClassID, line.toClassID]
             words = [line.kind.rawValue, line.reason?.rawValue, line.elsewhere]
             (day, isConditional) = (line.effectiveOn, line.isConditional)
+            year = line.year
         }
     }
 }

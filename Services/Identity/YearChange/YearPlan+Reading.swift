@@ -15,14 +15,15 @@ extension YearPlan {
         ).map { grade, letter, person in (ClassName(grade: grade, letter: letter), person.map { [$0] } ?? []) }
         let enrolled = try tx.rows(
             """
-            select c.grade, c.letter from order_line l join class c on c.id = l.to_class_id
+            select l.person_id, c.grade, c.letter from order_line l join class c on c.id = l.to_class_id
             where l.school_id = \(change.schoolID) and l.state = 'ahead' and l.kind = 'enrolment' and l.change_id is null
                 and l.effective_on between \(change.summer) and \(change.expectedDay)
-            """, as: Int.self, String.self
-        ).map { grade, letter in ClassName(grade: grade, letter: letter) }
+            """, as: UUID.self, Int.self, String.self
+        ).map { person, grade, letter in (person, ClassName(grade: grade, letter: letter)) }
         return try YearPlan(
             day: change.expectedDay, classes: classes(of: change, in: tx), pupils: pupils(of: change, in: tx),
-            newcomers: ExpectedPupil.all(of: change, in: tx), enrolled: enrolled, chosenTeachers: Dictionary(teachers) { first, _ in first }
+            newcomers: ExpectedPupil.all(of: change, in: tx), enrolled: Dictionary(enrolled) { first, _ in first },
+            chosenTeachers: Dictionary(teachers) { first, _ in first }
         )
     }
 
@@ -33,14 +34,23 @@ extension YearPlan {
                 exists (select from year_change y where y.id = \(change.id) and c.id = any(y.opened_classes)) as is_new,
                 array(select distinct r.person_id from role_held r where r.class_id = c.id and r.role = 'classTeacher' and not r.ended
                     order by 1) as teachers,
-                array(select distinct r.person_id from role_held r where r.class_id = c.id and r.role = 'tutor' and not r.ended) as tutors
+                array(select distinct r.person_id from role_held r where r.class_id = c.id and r.role = 'tutor' and not r.ended) as tutors,
+                array(select r.person_id from role_held r
+                    where r.class_id = c.id and not r.ended and coalesce(r.given_at, '-infinity') < (
+                        select max(l.done_at) from order_line l
+                        where l.school_id = c.school_id and l.from_class_id = c.id and l.state = 'done'
+                            and l.effective_on >= \(change.summer - 31) and not exists (
+                                select from order_line e
+                                where e.person_id = l.person_id and e.to_class_id = c.id and e.state = 'done'
+                                    and e.effective_on >= \(change.summer - 31)))) as former_staff
             from class c left join year_change_class k on k.change_id = \(change.id) and k.class_id = c.id
             where c.school_id = \(change.schoolID) and not c.ended
             """
         ) { row in
             let chosen: Destination = try row["chosen_letter", as: String?.self].map { .letter($0) } ?? .finishes
             return try SchoolClass(
-                id: row["id"], name: row.className(), teachers: row["teachers"], tutors: row["tutors"], isNew: row["is_new"],
+                id: row["id"], name: row.className(), teachers: row["teachers"], tutors: row["tutors"],
+                formerStaff: Set(row["former_staff", as: [UUID].self]), isNew: row["is_new"],
                 chosen: row["is_chosen", as: Bool.self] ? chosen : nil)
         }
     }
@@ -64,7 +74,12 @@ extension YearPlan {
                     and not exists (
                         select from past_class s join class k on k.id = s.class_id
                         where s.person_id = u.person_id and k.grade = c.grade and s.until_on >= \(summer - 1)
-                            and (s.from_on is null or s.from_on < \(summer))) as is_placed
+                            and (s.from_on is null or s.from_on < \(summer))) as is_placed,
+                (select l.from_class_id from order_line l join class f on f.id = l.from_class_id
+                    where l.person_id = u.person_id and l.school_id = \(school) and l.state = 'done'
+                        and l.change_id is null and f.grade + 1 = c.grade
+                        and l.effective_on >= \(summer)::date - case when l.kind = 'promotion' then 31 else 0 end
+                    order by l.effective_on desc limit 1) as former_class_id
             from pupil u join person p on p.id = u.person_id join class c on c.id = u.class_id
                 left join year_change_decision d on d.change_id = \(change.id) and d.person_id = u.person_id and d.grade = c.grade
                 left join lateral (
@@ -82,7 +97,7 @@ extension YearPlan {
             let id: UUID = try row["id"]
             var pupil = try Pupil(
                 id: id, name: row.name(), classID: row["class_id"], birthDate: row["birth_on"], debts: debts[id] ?? [],
-                isPlaced: row["is_placed"])
+                isPlaced: row["is_placed"], formerClassID: row["former_class_id"])
             if let decision = try row["decision", as: String?.self].flatMap(YearDecision.init(rawValue:)) {
                 pupil.choice = try Choice(
                     decision: decision, letter: row["chosen_letter"],

@@ -42,6 +42,8 @@ struct YearPlan: Sendable {
         let name: ClassName
         var teachers: [UUID] = []
         var tutors: [UUID] = []
+        /// Those of both who had their role before this year's last pupil left the class.
+        var formerStaff: Set<UUID> = []
         /// Whether this change opened the class; such a class is ignored in finding which grades the school has.
         var isNew: Bool = false
         var chosen: Destination?
@@ -64,6 +66,8 @@ struct YearPlan: Sendable {
         var debts: [String] = []
         /// Whether the pupil came or changed grade during the summer, and so is already in next year's class.
         var isPlaced: Bool = false
+        /// The class in which he finished the year, if he has been moved into the next grade since.
+        var formerClassID: UUID?
         /// An order outside the change that settles his next year.
         var ownOrder: OwnOrder?
         var choice: Choice?
@@ -93,31 +97,61 @@ struct YearPlan: Sendable {
     let classes: [SchoolClass]
     let newcomers: [ExpectedPupil]
     /// The class of each child whom a separate order enrols by the day of the change.
-    let enrolled: [ClassName]
+    let enrolled: [UUID: ClassName]
     /// The class teachers that the school chose, by next year's class; empty for nobody.
     let chosenTeachers: [ClassName: [UUID]]
     private(set) var moves: [Move] = []
     /// The number of pupils, by class, who are finishing the year there; pupils already placed are not counted.
     private let sizes: [UUID: Int]
+    /// For a class most of whose pupils go on by separate orders, where most of those go and how many they are.
+    private let ordered: [UUID: Cohort]
+
+    private struct Cohort: Sendable {
+        let to: ClassName
+        let size: Int
+    }
 
     init(
-        day: Day, classes: [SchoolClass], pupils: [Pupil], newcomers: [ExpectedPupil] = [], enrolled: [ClassName] = [],
-        chosenTeachers: [ClassName: [UUID]] = [:]
+        day: Day, classes: [SchoolClass], pupils: [Pupil], newcomers: [ExpectedPupil] = [],
+        enrolled: [UUID: ClassName] = [:], chosenTeachers: [ClassName: [UUID]] = [:]
     ) {
         (self.day, self.newcomers, self.enrolled, self.chosenTeachers) = (day, newcomers, enrolled, chosenTeachers)
         self.classes = classes.sorted { $0.name < $1.name }
-        sizes = pupils.reduce(into: [:]) { sizes, pupil in if !pupil.isPlaced { sizes[pupil.classID, default: 0] += 1 } }
+        sizes = pupils.reduce(into: [:]) { sizes, pupil in
+            if !pupil.isPlaced, pupil.formerClassID == nil { sizes[pupil.classID, default: 0] += 1 }
+        }
+        ordered = Self.cohorts(of: pupils, in: classes)
         let places = Dictionary(classes.map { ($0.id, (name: $0.name, next: next(of: $0))) }) { first, _ in first }
         moves = pupils.compactMap { pupil in places[pupil.classID].map { move(pupil, from: $0.name, withClassTo: $0.next) } }
     }
 
     // MARK: Classes
 
+    private static func cohorts(of pupils: [Pupil], in classes: [SchoolClass]) -> [UUID: Cohort] {
+        let names: [UUID: ClassName] = Dictionary(classes.map { ($0.id, $0.name) }) { first, _ in first }
+        let ofThisYear: [Pupil] = pupils.filter { !$0.isPlaced || $0.formerClassID != nil }
+        var found: [UUID: Cohort] = [:]
+        for (id, classmates) in Dictionary(grouping: ofThisYear, by: { $0.formerClassID ?? $0.classID }) {
+            guard let grade = names[id]?.grade else { continue }
+            let targets: [ClassName] = classmates.compactMap { pupil in
+                pupil.formerClassID == nil ? pupil.ownOrder?.to : names[pupil.classID]
+            }.filter { $0.grade == grade + 1 }
+            let counted = Dictionary(grouping: targets) { $0 }.sorted { $0.key < $1.key }
+            guard 2 * targets.count > classmates.count, let most = counted.max(by: { $0.value.count < $1.value.count })
+            else { continue }
+            found[id] = Cohort(to: most.key, size: most.value.count)
+        }
+        return found
+    }
+
     /// The classes whose pupils go on or finish.
     var movingClasses: [SchoolClass] { classes.filter { sizes[$0.id] != nil } }
 
     /// Where a class goes as a whole; nil when it finishes school.
     func next(of schoolClass: SchoolClass) -> ClassName? {
+        if schoolClass.chosen == nil || sizes[schoolClass.id] == nil, let cohort = ordered[schoolClass.id] {
+            return cohort.to
+        }
         guard case .letter(let letter) = schoolClass.chosen ?? proposal(for: schoolClass.name) else { return nil }
         return ClassName(grade: schoolClass.name.grade + 1, letter: letter)
     }
@@ -141,7 +175,8 @@ struct YearPlan: Sendable {
         let led = chosenTeachers.filter { $0.key.grade == 1 && !$0.value.isEmpty }.keys.filter { name in
             classes.contains { $0.name == name }
         }
-        return Set(movingClasses.compactMap(next) + moves.compactMap(\.to) + arriving.map(\.className) + enrolled + led).sorted()
+        let filled: [ClassName] = moves.compactMap(\.to) + arriving.map(\.className) + enrolled.values
+        return Set(movingClasses.compactMap(next) + filled + led).sorted()
     }
 
     /// The newcomers who are not at the school yet.
@@ -149,24 +184,59 @@ struct YearPlan: Sendable {
 
     /// Returns the proposed class teachers of one of next year's classes.
     ///
-    /// An existing class without pupils of the old year keeps its own; otherwise they come from the largest class that
-    /// feeds it.
+    /// Whoever was appointed to it for the new year stays; otherwise the largest class that arrives brings its own.
     func proposedTeachers(of name: ClassName) -> [UUID] {
-        if let own = standing(name)?.teachers, !own.isEmpty { return own }
-        return sources(of: name).filter { !$0.teachers.isEmpty }.max { sizes[$0.id] ?? 0 < sizes[$1.id] ?? 0 }?.teachers ?? []
+        let own: [UUID] = staying(\.teachers, in: name)
+        guard own.isEmpty else { return own }
+        let led: [SchoolClass] = sources(of: name).filter { !going(\.teachers, with: $0).isEmpty }
+        return led.max { size(of: $0) < size(of: $1) }.map { going(\.teachers, with: $0) } ?? []
     }
 
     func teachers(of name: ClassName) -> [UUID] { chosenTeachers[name] ?? proposedTeachers(of: name) }
 
-    func tutors(of name: ClassName) -> [UUID] { (standing(name)?.tutors ?? []) + sources(of: name).flatMap(\.tutors) }
-
-    func sources(of name: ClassName) -> [SchoolClass] {
-        movingClasses.filter { $0.name.grade + 1 == name.grade && next(of: $0) == name }
+    func tutors(of name: ClassName) -> [UUID] {
+        staying(\.tutors, in: name) + sources(of: name).flatMap { going(\.tutors, with: $0) }
     }
 
-    private func standing(_ name: ClassName) -> SchoolClass? { classes.first { $0.name == name && sizes[$0.id] == nil } }
+    /// The classes that go into one of next year's, by the change or by separate orders.
+    func sources(of name: ClassName) -> [SchoolClass] {
+        classes.filter { $0.name.grade + 1 == name.grade && size(of: $0) > 0 && next(of: $0) == name }
+    }
+
+    /// Next year's classes with pupils, for each teacher who would lead more than one; by their first class.
+    var doublyLed: [(teacher: UUID, classes: [ClassName])] {
+        let filled: Set<ClassName> = Set(moves.compactMap(\.to) + arriving.map(\.className) + enrolled.values)
+        var led: [UUID: [ClassName]] = [:]
+        for name in filled.sorted() {
+            for teacher in teachers(of: name) { led[teacher, default: []].append(name) }
+        }
+        return led.filter { $0.value.count > 1 }.map { (teacher: $0.key, classes: $0.value) }
+            .sorted { ($0.classes[0], $0.teacher) < ($1.classes[0], $1.teacher) }
+    }
+
+    private func size(of schoolClass: SchoolClass) -> Int {
+        max(sizes[schoolClass.id] ?? 0, ordered[schoolClass.id]?.size ?? 0)
+    }
+
+    /// The staff of a class that has no pupils of the old year, as far as they stay with it.
+    private func staying(_ staff: KeyPath<SchoolClass, [UUID]>, in name: ClassName) -> [UUID] {
+        guard let own = classes.first(where: { $0.name == name && sizes[$0.id] == nil }) else { return [] }
+        let changesHands: Bool = ordered[own.id] != nil || !sources(of: name).isEmpty
+        return own[keyPath: staff].filter { !changesHands || !own.formerStaff.contains($0) }
+    }
+
+    /// The staff of a class who go on with its pupils.
+    private func going(_ staff: KeyPath<SchoolClass, [UUID]>, with source: SchoolClass) -> [UUID] {
+        source[keyPath: staff].filter { sizes[source.id] != nil || source.formerStaff.contains($0) }
+    }
 
     // MARK: Pupils
+
+    /// Whether the school has no class above this grade, so that finishing it is graduating.
+    func isHighest(_ grade: Int) -> Bool { !classes.contains { !$0.isNew && $0.name.grade > grade } }
+
+    /// Whether a pupil who leaves after this grade has passed it, at least on condition (MV-9).
+    func passes(_ grade: Int, withDebts hasDebts: Bool) -> Bool { !hasDebts || !Self.lastOfLevel.contains(grade) }
 
     /// Why a choice cannot stand; nil when it can.
     func refusal(of choice: Choice, about pupil: Pupil, in grade: Int, withClassTo next: ClassName?) -> YearRefused? {

@@ -32,6 +32,9 @@ struct YearPreviewPage: Page {
     let sums: [Sum]
     let classes: [SchoolClass]
     let warnings: [String]
+    /// The choice of a teacher for each class that has none, or shares one.
+    let teachers: [Field]
+    let arranging: String
     let season: String
     let isInSeason: Bool
     let day: Field
@@ -58,14 +61,25 @@ struct YearPreviewPage: Page {
             let teachers = (desk.plan?.teachers(of: row.name) ?? []).compactMap { names[$0] }
             return SchoolClass(name: row.name.compact, before: row.before, after: row.after, teacher: teachers.joined(separator: ", "))
         }
-        warnings = desk.plan == nil ? [] : Self.warnings(desk, doubts, visit)
+        let shared: [String] = (desk.plan?.doublyLed ?? []).map { teacher, led in
+            visit.tr("%@ would lead several classes: %@.", names[teacher] ?? "", led.map(\.compact).joined(separator: ", "))
+        }
+        warnings = desk.plan == nil ? [] : Self.warnings(desk, doubts, visit) + shared
+        teachers =
+            desk.plan.map { plan in
+                Set(desk.classesWithoutTeacher + plan.sharingClasses).sorted().map {
+                    form.teacherField(of: $0, in: plan, among: staff)
+                }
+            } ?? []
+        arranging = Routes.address("/identity/schools/{school}/year-change/classes", school)
         season = visit.season(of: change)
         isInSeason = change.season.contains(today)
         day = form.field(inputs.day, max(change.expectedDay, today))
+        func lines(_ decision: YearDecision) -> Int? { desk.plan?.moves.count { $0.decision == decision } }
         let counts: [(kind: OrderKind, label: String, count: Int?)] = [
             (.promotion, visit.tr("Order of promotion, number"), tally.map { $0.promoted + $0.conditional + $0.repeating }),
-            (.graduation, visit.tr("Order of graduation, number"), tally?.graduates),
-            (.leaving, visit.tr("Order of leaving, number"), tally.map { $0.finished + $0.leavers }),
+            (.graduation, visit.tr("Order of graduation, number"), lines(.graduates)),
+            (.leaving, visit.tr("Order of leaving, number"), lines(.leaves)),
             (.enrolment, visit.tr("Order of enrolment, number"), tally?.coming),
         ]
         let numbers = counts.filter { $0.count != 0 || change.papers.numbers[$0.kind.rawValue] != nil }.map { kind, label, _ in

@@ -17,14 +17,14 @@ struct YearStep: Encodable, Sendable {
         let change = desk.change
         let school = desk.school
         let isApplied = change.state == .applied
+        let isProposed: Bool = change.state == .scheduled || isApplied && isJournalDone
         let groups = YearStep(
             title: visit.tr("Groups, teachers, timetable"),
-            address: isApplied && isJournalDone
-                ? Routes.address("/journal/schools/{school}/new-year", school) : nil,
-            sentence: isApplied && isJournalDone
+            address: isProposed ? Routes.address("/journal/schools/{school}/new-year", school) : nil,
+            sentence: isProposed
                 ? visit.tr("The journal has proposed groups, teachers and plans: check them.")
-                : visit.tr("The journal proposes them after the change."),
-            isOpen: isApplied && isJournalDone && change.results?.hasNewMarks != true)
+                : visit.tr("The journal proposes them once the change is scheduled."),
+            isOpen: isProposed && change.results?.hasNewMarks != true)
         let isArchived = change.results?.isArchived == true
         let archive = YearStep(
             title: visit.tr("Archive of the year"),
@@ -71,12 +71,16 @@ struct YearStep: Encodable, Sendable {
         } else if !unled.isEmpty {
             sentences.append(visit.tr("Classes without a class teacher: %@.", unled.count))
         }
+        let sharing: [String] = desk.plan?.sharingClasses.map(\.compact) ?? []
+        if !sharing.isEmpty {
+            sentences.append(visit.tr("Classes that share a class teacher: %@.", sharing.joined(separator: ", ")))
+        }
         if let first = results?.nextFirstDay {
             sentences.append(visit.tr("Lessons begin on %@.", visit.format.date(first, thisYear: 0)))
         } else if results != nil {
             sentences.append(visit.tr("The new year's terms are not entered."))
         }
-        let isDone = unled.isEmpty && results?.nextFirstDay != nil
+        let isDone = unled.isEmpty && sharing.isEmpty && results?.nextFirstDay != nil
         return YearStep(
             title: visit.tr("Next year's calendar and classes"), address: address,
             sentence: sentences.joined(separator: " "), isDone: isDone, isOpen: results != nil && !isDone)
@@ -123,7 +127,7 @@ struct YearStep: Encodable, Sendable {
             title: visit.tr("Orders and the day of the change"),
             address: desk.plan == nil
                 ? nil : Routes.address("/identity/schools/{school}/year-change/preview", desk.school, fragment: "applying"),
-            sentence: sentence, isDone: change.state == .applied)
+            sentence: sentence, isDone: change.state == .applied || change.state == .scheduled)
     }
 }
 

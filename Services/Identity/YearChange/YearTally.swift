@@ -29,7 +29,8 @@ struct YearTally: Codable, Sendable, Equatable {
     var after: Int { staying + coming }
 
     init(_ plan: YearPlan) {
-        let newcomers = plan.arriving.map(\.className) + plan.enrolled
+        let listed: [ExpectedPupil] = plan.arriving.filter { $0.personID.flatMap { plan.enrolled[$0] } == nil }
+        let newcomers: [ClassName] = listed.map(\.className) + plan.enrolled.values
         firstGraders = newcomers.count { $0.grade == 1 }
         arrivals = newcomers.count { $0.grade > 1 }
         var sizes: [ClassName: SchoolClass] = [:]
@@ -42,8 +43,9 @@ struct YearTally: Codable, Sendable, Equatable {
             case .repeats: repeating += 1
             case .awaits: awaiting += 1
             case .placed: placed += 1
-            case .graduates: graduates += 1
-            case .leaves: if move.choice.reason == .finished { finished += 1 } else { leavers += 1 }
+            case .leaves where move.choice.reason != .finished: leavers += 1
+            // The grade tells the two apart, whichever kind of order says that he has finished it.
+            case .graduates, .leaves: if plan.isHighest(move.from.grade) { graduates += 1 } else { finished += 1 }
             }
         }
         classes = sizes.values.sorted { $0.name < $1.name }
