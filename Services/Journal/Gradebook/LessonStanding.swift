@@ -11,6 +11,8 @@ struct LessonStanding: Sendable {
     struct Shown: Encodable, Sendable, Equatable {
         /// The control work that is planned for the lesson (JR-12).
         let planned: String?
+        /// What the pupils were set for this lesson before the change of year.
+        let carried: [String]
         /// The address of the page that plans control works; nil for a substitute.
         let controlWorks: String?
         /// The address of the page of results; nil for a substitute.
@@ -38,6 +40,7 @@ struct LessonStanding: Sendable {
     /// The period's marks by pupil.
     private let marks: [UUID: [WorkMark]]
     private let planned: String?
+    private let carried: [String]
     private let lock: LessonLock
     private let group: UUID?
     private let isSubstitute: Bool
@@ -58,6 +61,7 @@ struct LessonStanding: Sendable {
         // A substitute knows this lesson alone.
         marks = learners.only == nil ? try learners.marks(in: subject, of: period, today: visit.today, in: tx) : [:]
         planned = try ControlWork.planned(for: key, subject, in: tx)
+        carried = try CarriedHomework.notices(for: key, subject, learners, visit, in: tx)
         lock = try LessonLock(visit, learners.home, calendar, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)
         taskCount = try ExtraHomework.of(key, in: tx).count
@@ -79,7 +83,8 @@ struct LessonStanding: Sendable {
         let works = TeacherAddress.controlWorks(key.classID, group: group, query: query)
         let results = TeacherAddress.results(key.classID, group: group, query: query)
         return Shown(
-            planned: planned, controlWorks: isSubstitute ? nil : works, results: isSubstitute ? nil : results,
+            planned: planned, carried: carried,
+            controlWorks: isSubstitute ? nil : works, results: isSubstitute ? nil : results,
             register: TeacherAddress.register(key.classID, group: group, query: query),
             pdf: TeacherAddress.printedRegister(key.classID, group: group, query: ["period": period.key, "subject": subject]), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,

@@ -27,6 +27,14 @@ package struct ExtraHomework: Sendable, Equatable {
     static let longest = 1000
     /// How long a task can wait for its lesson, in days.
     static let farthest = 60
+    /// How long a task of spring can wait for September, in days.
+    private static let overSummer = 183
+
+    /// Returns the last day for which a lesson may set a task: from April on, the end of September.
+    static func lastDue(setOn day: Day) -> Day {
+        let september: Day? = (4...7).contains(day.month) ? Day(year: day.year, month: 9, day: 30) : nil
+        return september ?? day + farthest
+    }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [ExtraHomework] {
         try transaction.records(
@@ -50,7 +58,8 @@ package struct ExtraHomework: Sendable, Equatable {
     /// Returns an SQL condition on `homework_task` for the tasks that a pupil may have due between two days.
     static func mayBeDue(for pupil: UUID, in schoolClass: UUID, from: Day, to: Day) -> SQL {
         """
-        day between \(from - farthest) and \(to) and \(WrittenLesson.isOf(schoolClass))
+        day between \(from - overSummer) and \(to) and (day >= \(from - farthest) or due_on >= \(from))
+            and \(WrittenLesson.isOf(schoolClass))
             and (is_for_all or exists (select from homework_task_pupil where task_id = id and person_id = \(pupil)))
         """
     }
@@ -58,18 +67,23 @@ package struct ExtraHomework: Sendable, Equatable {
     /// Returns the pupils of each individual task, by task ID; tasks for everybody are left out.
     static func pupils(of tasks: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Set<UUID>] {
         try transaction.records(
-            "select task_id, person_id from homework_task_pupil where task_id = any(\(tasks))"
+            """
+            select task_id, person_id from homework_task_pupil join homework_task t on t.id = task_id
+            where task_id = any(\(tasks)) and not t.is_for_all
+            """
         ) { try (task: $0["task_id", as: UUID.self], pupil: $0["person_id", as: UUID.self]) }
         .reduce(into: [:]) { $0[$1.task, default: []].insert($1.pupil) }
     }
 
     /// Returns the events of the tasks that match a condition and have a known due day.
+    /// A task for after the summer is told as its pupils' own, for their class will have others by then.
     ///
     /// - Parameter ended: whether the tasks are withdrawn, which makes these their last events.
     package static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
         try transaction.records(
             """
-            select id, class_id, group_id, subject, body, told_for, is_for_all,
+            select id, class_id, group_id, subject, body, told_for,
+                is_for_all and not exists (select from homework_task_pupil where task_id = id) as is_for_all,
                 array(select person_id from homework_task_pupil where task_id = id order by person_id) as pupils,
                 (select coalesce(jsonb_agg(jsonb_build_object('id', file.id, 'name', file.name) order by file.id), '[]')
                     from attached_file file where file.thing_id = homework_task.id) as files

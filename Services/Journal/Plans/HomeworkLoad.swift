@@ -112,12 +112,14 @@ struct HomeworkLoad: Sendable {
             }
         }
         let parts = classes.flatMap(timetable.partIDs)
-        let isTheirs: SQL = "(class_id = any(\(classes)) or group_id = any(\(parts)))"
+        // Before the change of year the class had other pupils.
+        let since: Day = timetable.calendar.turns.values.filter { $0 <= key.day }.max() ?? key.day - 365
+        let isTheirs: SQL = "(class_id = any(\(classes)) or group_id = any(\(parts))) and day >= \(since)"
         let rows = try tx.records(
             """
             with given as (
                 select homework_minutes as minutes, class_id, group_id, null::uuid as task from lesson
-                where id = any(\(before)) and due_on is null and homework is not null
+                where id = any(\(before)) and due_on is null and homework is not null and day >= \(since)
                 union all
                 select homework_minutes, class_id, group_id, null from lesson where \(isTheirs) and due_on = \(due) and homework is not null
                 union all

@@ -52,6 +52,8 @@ struct LessonMaterial: Sendable {
         let groupIDs: Set<UUID> = Set(groups.values.flatMap(\.keys))
         published = try PublishedDays(of: children, classes: classes, groups: Array(groupIDs), from: day, in: tx)
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(Array(groupIDs))))"
+        // What a child brings from before the summer stands under his own identifier, as if he were a group.
+        let summer = SummerHomework(of: children, on: day)
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
         var taught: [UUID: [TaughtLesson]] = [:]
         let written: [(group: UUID, isLast: Bool, lesson: TaughtLesson, homework: String?)] = try tx.records(
@@ -67,6 +69,7 @@ struct LessonMaterial: Sendable {
             select coalesce(group_id, class_id), subject, day, number, topic, null, false from lesson_record
             where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
                 and (topic is not null or homework is not null)
+            \(summer.forFirstLessons("person_id, subject, day, number, topic, homework, true", untilSeptember: 8))
             """
         ) { row in
             let lesson = try TaughtLesson(
@@ -96,7 +99,8 @@ struct LessonMaterial: Sendable {
                 select task_id from homework_task_pupil where person_id = any(\(ids))))
             union all
             select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]' from lesson_record
-            where \(isTheirs) and \(isDue) and homework is not null
+            where \(isTheirs) and \(isDue) and homework is not null and day >= \(summer.july)
+            \(summer.named("lesson_id, person_id, subject, homework, due_on, true, '{}', '[]'", for: (day + 1)...(day + 14)))
             order by id
             """
         ) { row in
@@ -181,13 +185,13 @@ struct LessonMaterial: Sendable {
     ///
     /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
-        let places = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        let places = [homes[child.id], child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         return places.compactMap { homework[$0]?[subject] }.filter { !isTaughtToday || $0.day == day }.max { $0.day < $1.day }?.text
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.
     func tasks(of child: ChildRecord, on due: Day) -> [Task] {
-        let places = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        let places = [homes[child.id], child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         return tasks.filter { task in task.due == due && (task.isForAll ? places.contains(task.group) : task.pupils.contains(child.id)) }
     }
 }

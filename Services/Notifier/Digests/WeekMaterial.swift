@@ -74,13 +74,17 @@ struct WeekMaterial: Sendable {
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
         earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
+        // What a child brings from before the summer stands under his own identifier, as if he were a group.
+        let summer = SummerHomework(of: children, on: day)
+        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on"
         let written = try tx.records(
             """
             select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on from lesson_record
             where \(isTheirs) and day between \(first - 7) and \(until)
             union
             select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on from lesson_record
-            where \(isTheirs) and due_on between \(from) and \(until)
+            where \(isTheirs) and due_on between \(from) and \(until) and day >= \(summer.july)
+            \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row -> (place: UUID, record: Record) in
             let record = try Record(
@@ -172,7 +176,7 @@ struct WeekMaterial: Sendable {
 
     /// Returns the lesson records of the child's class and groups, in chronological order.
     func records(of child: ChildRecord) -> [Record] {
-        let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        let places = [child.classID, child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         return places.flatMap { records[$0] ?? [] }.sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
     }
 }

@@ -81,16 +81,41 @@ struct DueHomework: Sendable {
             }
         }
         let (held, tasks) = try read(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
-        let files = link == nil ? [:] : try AttachedFile.on(tasks.map(\.id), in: transaction)
+        let turn = try CarriedHomework.turn(before: from...to, timetable, in: transaction)
+        let carried = try turn.map { try CarriedHomework.of([pupil], over: $0, timetable, in: transaction) } ?? []
+        let withFiles: [UUID] = tasks.map(\.id) + carried.filter(\.isExtra).map(\.id)
+        let files = link == nil ? [:] : try AttachedFile.on(withFiles, in: transaction)
         let extra = tasks.map { id, given in
             var given = given
             given.task.files = (files[id] ?? []).compactMap { link?(id, $0) }
             return given
         }
+        var brought: [Day: [(place: Place?, task: Task)]] = [:]
+        for one in carried {
+            func hisLesson(on day: Day) -> Place? {
+                let slots = timetable.slots(of: schoolClass, on: day).filter { $0.subject == one.subject }
+                return groups.own(slots, of: pupil, in: schoolClass, on: day, by: timetable).first
+                    .map { Place(number: $0.number, group: $0.part?.id) }
+            }
+            guard let turn, let day = one.due ?? (turn...to).first(where: { hisLesson(on: $0) != nil }) else { continue }
+            let task = Task(
+                subject: one.subject, text: one.text, given: one.lesson.day, lesson: one.isExtra ? nil : one.id,
+                isDone: one.done.contains(pupil), files: (files[one.id] ?? []).compactMap { link?(one.id, $0) },
+                isOwn: !one.isForAll)
+            brought[day, default: []].append((hisLesson(on: day), task))
+        }
         return spans.map { span in
             let days = (span.lowerBound - ExtraHomework.farthest)...span.upperBound
-            let all = given(in: held, for: span) + extra.filter { days.contains($0.lesson.day) }
-            return placing(all, of: pupil, in: schoolClass, timetable, groups)
+            let near = extra.filter { days.contains($0.lesson.day) || $0.due.map(span.contains) == true }
+            var tasks = placing(given(in: held, for: span) + near, of: pupil, in: schoolClass, timetable, groups)
+            // What the class was given before the change of year was given to other pupils.
+            for (day, due) in tasks {
+                tasks[day] = due.filter { one in
+                    !timetable.calendar.hasTurned(after: one.task.given, by: day)
+                        && turn.map { one.task.given < $0 && $0 <= day } != true
+                }
+            }
+            return DueHomework(tasks: brought.merging(tasks, uniquingKeysWith: +))
         }
     }
 
@@ -108,7 +133,7 @@ struct DueHomework: Sendable {
     /// Assigns each task to the day and lesson for which it is due.
     private static func placing(
         _ all: [Given], of pupil: UUID, in schoolClass: UUID, _ timetable: SchoolTimetable, _ groups: OwnGroups
-    ) -> DueHomework {
+    ) -> [Day: [(place: Place?, task: Task)]] {
         var tasks: [Day: [(place: Place?, task: Task)]] = [:]
         for given in all {
             let lesson = given.lesson
@@ -140,9 +165,7 @@ struct DueHomework: Sendable {
                 tasks[next.day, default: []].append((Place(number: next.number, group: lesson.groupID), task))
             }
         }
-        // What the class was given before the change of year was given to other pupils.
-        for (day, due) in tasks { tasks[day] = due.filter { !timetable.calendar.hasTurned(after: $0.task.given, by: day) } }
-        return DueHomework(tasks: tasks)
+        return tasks
     }
 
     /// Whether the class's lessons of a subject have been divided by the time of this one.

@@ -89,7 +89,10 @@ package struct TickHomework {
                 """
                 insert into homework_done (person_id, lesson_id, homework, done_at)
                 select \(child), id, homework, \(visit.now) from lesson
-                where id = \(lesson) and homework is not null and \(WrittenLesson.isOf(schoolClass))
+                where id = \(lesson) and homework is not null and (\(WrittenLesson.isOf(schoolClass)) or exists (
+                    select from \(Directory.placesOfLearning) p
+                    where p.person_id = \(child) and p.place_id = coalesce(lesson.group_id, lesson.class_id)
+                        and lesson.day between coalesce(p.from_on, lesson.day) and coalesce(p.until_on, lesson.day)))
                 on conflict (person_id, lesson_id) do update set homework = excluded.homework, done_at = excluded.done_at
                 """) > 0
         }

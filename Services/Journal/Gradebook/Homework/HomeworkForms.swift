@@ -21,9 +21,6 @@ package struct HomeworkForms {
     let database: Database
     let outbox: Outbox
 
-    /// How many days after its lesson a task may be due.
-    private static let farthest = 60
-
     package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = HomeworkForms(database: database, outbox: outbox)
         let places: [(path: String, about: RouteSubject)] = [
@@ -55,8 +52,11 @@ package struct HomeworkForms {
         let address = try await database.transaction { [outbox] tx -> String in
             let lesson = try TaughtLesson(visit, in: tx)
             var errors = FieldErrors()
-            if let due = reader[inputs.due], due <= lesson.key.day || due > lesson.key.day + Self.farthest {
-                errors[inputs.due] = LessonInputs.dueError.text(for: visit)
+            let last: Day = ExtraHomework.lastDue(setOn: lesson.key.day)
+            if let due = reader[inputs.due], due <= lesson.key.day || due > last {
+                errors[inputs.due] =
+                    due > last
+                    ? visit.tr("Not later than %@.", visit.format.date(last)) : LessonInputs.dueError.text(for: visit)
             }
             let (text, due, minutes, files, chosen) = try reader.read(
                 inputs.text, inputs.due, inputs.minutes, inputs.files, inputs.pupils, besides: errors)
@@ -82,8 +82,10 @@ package struct HomeworkForms {
                 on conflict (id) do nothing
                 """)
             guard given == 1 else { return lesson.tasks(isSaved: true) }
-            if !isForAll {
-                try tx.execute("insert into homework_task_pupil (task_id, person_id) select \(id), unnest(\(pupils))")
+            let isOverSummer: Bool = lesson.key.day.month < 7 && (due ?? lesson.next).map { $0.month >= 7 } == true
+            if !isForAll || isOverSummer {
+                let named: [UUID] = isForAll ? lesson.learners.pupils.map(\.id) : pupils
+                try tx.execute("insert into homework_task_pupil (task_id, person_id) select \(id), unnest(\(named))")
             }
             try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
             try outbox.publish(try ExtraHomework.told("id = \(id)", in: tx), in: tx)

@@ -145,7 +145,7 @@ extension KeypadPage {
         commentField = FormRenderer(for: visit, typed: nil).field(inputs.comment, pupils.first(where: \.isChosen)?.comment)
         offersRoll = read.isRollDue && !read.hints.pupils.isEmpty
         hasRemarks = lesson.learners.only == nil
-        plan = KeypadPlan(lesson, read.offer, read.load, visit)
+        plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, visit)
     }
 
     /// Returns the choices of what a mark is for: the lesson's works, then the usual kinds that can still be added.
@@ -192,6 +192,7 @@ extension KeypadPage {
         let hints: AwayHints
         let offer: PlanOffer
         let load: HomeworkLoad
+        let carried: [String]
         let isRollDue: Bool
         /// The period's marks by pupil; none for a substitute, who knows this lesson alone.
         let marks: [UUID: [WorkMark]]
@@ -205,6 +206,7 @@ extension KeypadPage {
             hints = try AwayHints(lesson, releases, visit, in: tx)
             offer = try PlanOffer(lesson.key, lesson.slot.subject, lesson.timetable, today: visit.today, in: tx)
             load = try HomeworkLoad(lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, in: tx)
+            carried = try CarriedHomework.notices(for: lesson.key, lesson.slot.subject, learners, visit, in: tx)
             isRollDue = try RollCall.isDue(lesson.key, lesson.timetable, visit, in: tx)
             let period = StudyPeriods(lesson.timetable.calendar, grade: learners.home.name.grade, today: visit.today).period(on: day)
             marks = learners.only == nil ? try learners.marks(in: lesson.slot.subject, of: period, today: visit.today, in: tx) : [:]

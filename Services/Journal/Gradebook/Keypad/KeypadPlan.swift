@@ -15,8 +15,11 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
     let gradebook: String
     let offer: PlanOffer.Shown
     let time: HomeworkTime
+    /// What the pupils were set for this lesson before the change of year.
+    let carried: [String]
 
-    init(_ lesson: KeypadLesson, _ offer: PlanOffer, _ load: HomeworkLoad, _ visit: Visit) {
+    init(_ lesson: KeypadLesson, _ offer: PlanOffer, _ load: HomeworkLoad, carried: [String], _ visit: Visit) {
+        self.carried = carried
         let inputs = GradebookForm.inputs
         let form = FormRenderer(for: visit, typed: nil)
         let learners = lesson.learners

@@ -8,9 +8,22 @@ struct ComingYear: Sendable {
     /// From 1 July to 30 June.
     let days: ClosedRange<Day>
 
-    init(today: Day) {
-        year = today.year + (today.month > 10 ? 1 : 0)
-        let july = Day(year: year, month: 7, day: 1) ?? today
+    init(today: Day) { self.init(year: today.year + (today.month > 10 ? 1 : 0)) }
+
+    /// The year whose terms a school enters on its page of the school year: the present one, unless the school
+    /// is new and begins with the next.
+    init(toEnterIn calendar: SchoolCalendar, today: Day) {
+        let begin: Day = calendar.firstDay(ofYearWith: today)
+        let present: ComingYear = ComingYear(year: begin.year)
+        let isOver: Bool = UsualYear.terms(from: begin).allSatisfy { $0.ends < today }
+        let beginsWithNext: Bool =
+            calendar.terms.isEmpty ? isOver : calendar.terms.allSatisfy { $0.starts > present.days.upperBound }
+        self.init(year: begin.year + (beginsWithNext ? 1 : 0))
+    }
+
+    private init(year: Int) {
+        self.year = year
+        let july = Day(year: year, month: 7, day: 1) ?? Day(daysSince1970: 0)
         days = july...max(july, Day(year: year + 1, month: 6, day: 30) ?? july)
     }
 

@@ -101,7 +101,8 @@ extension SchoolYearPage {
         let ringing = read.ringing
         let begin = read.begin
         title = visit.tr("School year")
-        year = "\(begin.year)/\(begin.year + 1)"
+        let entered = ComingYear(toEnterIn: calendar, today: visit.today)
+        year = "\(entered.year)/\(entered.year + 1)"
         address = Routes.address("/journal/schools/{school}/school-year", school)
         termList = Routes.address("/journal/schools/{school}/term-lists", school)
         dayList = Routes.address("/journal/schools/{school}/day-lists", school)
@@ -109,11 +110,12 @@ extension SchoolYearPage {
         nextYear = Routes.address("/journal/schools/{school}/school-year/next", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
 
-        let isNew = calendar.terms.isEmpty
+        let stored = calendar.terms.filter { $0.ends >= begin }
         proposal =
-            isNew || ringing.plans.isEmpty
-            ? visit.tr("These are the terms and bells of most schools. Check them, and save the terms and the bells.") : nil
-        let known = isNew ? UsualYear.terms(from: begin) : calendar.terms.filter { $0.ends >= begin }
+            calendar.terms.isEmpty || ringing.plans.isEmpty
+            ? visit.tr("These are the terms and bells of most schools. Check them, and save the terms and the bells.")
+            : stored.isEmpty ? visit.tr("These dates are a proposal. Check them, and save the terms.") : nil
+        let known = stored.isEmpty ? entered.proposal(after: calendar) : stored
         terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
         wrongTerms = errors?["terms"]
         holidays = PublicHolidays(within: known, calendar, today: visit.today).offer(form)
@@ -213,7 +215,7 @@ extension SchoolYearPage {
         let format = visit.format
         let calendar = read.calendar
         let ringing = read.ringing
-        let isNew = calendar.terms.isEmpty
+        let isNew = !calendar.terms.contains { $0.ends >= read.begin }
         let isRinging = visit.query(SchoolYearForms.bell.plan.shift) != nil
         let asked = SchoolYearPart(postedTo: visit.path) ?? visit.query(SchoolYearPart.input) ?? (isRinging ? .bells : nil)
         func fold(_ part: SchoolYearPart, _ held: [String], isDue: Bool = false) -> SchoolYearFold {
