@@ -60,7 +60,7 @@ public enum CellValue: Sendable {
             guard let time = Self.time(written) else { return (written, Sentence("This is no hour: write it like 8:30.")) }
             return (time.iso, nil)
         case .hours:
-            let ends = written.matches(of: /\d{1,2}[:.]\d{2}(:\d{2})?/).compactMap { Self.time(String($0.output.0)) }
+            let ends = written.matches(of: /\d{1,2}[:.,]\d{2}(:\d{2})?/).compactMap { Self.time(String($0.output.0)) }
             guard ends.count == 2 else { return (written, Sentence("These are no hours: write them like 8:30–9:15.")) }
             return ("\(ends[0].iso)–\(ends[1].iso)", nil)
         case .number: return Self.number(written)
@@ -72,8 +72,14 @@ public enum CellValue: Sendable {
     }
 
     /// Parses `8:30`, `8.30`, `8-30`, `08:30:00`, or a spreadsheet's unformatted time, a fraction of a day.
+    /// A time that was typed as a number has lost its last zeros: `8,3` is 8:30, and `9` is 9:00.
     private static func time(_ written: String) -> TimeOfDay? {
         if let time = TimeOfDay(written.replacing("-", with: ":")) { return time }
+        if let (_, hour, minutes) = written.wholeMatch(of: /([0-9]{1,2})(?:[.,]([0-9]{1,2}))?/)?.output,
+            Int(hour) ?? 0 >= 6
+        {
+            return TimeOfDay("\(hour):\(((minutes ?? "") + "00").prefix(2))")
+        }
         guard written.wholeMatch(of: /0[.,]\d{3,}/) != nil, let part = Double(written.replacing(",", with: ".")) else { return nil }
         return TimeOfDay(minutes: Int((part * 1440).rounded()))
     }
