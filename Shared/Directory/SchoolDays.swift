@@ -53,6 +53,11 @@ public struct SchoolDays: Sendable, Equatable {
 }
 
 extension Directory {
+    /// Returns a subquery of a school's `SchoolDaysChanged` as JSON, for a page that has no statement to spare.
+    public static func calendar(ofSchool id: SQL) -> SQL {
+        "(select told.days from directory_school_days told where told.id = \(id) and not told.ended)"
+    }
+
     /// The school days of a school; an empty calendar until Journal has published one.
     public static func schoolDays(of school: UUID, in tx: borrowing Transaction) throws -> SchoolDays {
         let recalled = tx.memory(Recalled.self)
