@@ -70,7 +70,9 @@ extension InsideList {
         func since(_ time: Date, _ person: UUID) -> String {
             read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
         }
-        let byClass = Dictionary(grouping: read.pupils, by: \.className)
+        // A newcomer has no class before his first day, and is not expected.
+        let expected = read.pupils.filter { $0.classID != nil || read.inside[$0.id] != nil }
+        let byClass = Dictionary(grouping: expected, by: \.className)
         let classes = byClass.sorted { ($0.key ?? ClassName(grade: 99, letter: "")) < ($1.key ?? ClassName(grade: 99, letter: "")) }.map {
             name, pupils in
             let inside = pupils.compactMap { pupil in

@@ -36,7 +36,8 @@ struct Roll: Sendable {
         let moment = past?.overAt ?? visit.now
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
         let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, in: tx)
-        var pupils = try Directory.pupils(ofSchool: school.id, in: tx)
+        // A newcomer before his first day is named only if he has come in.
+        var pupils = try Directory.pupils(ofSchool: school.id, in: tx).filter { $0.classID != nil }
         var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools).subtracting([.operatorOfSystem]), in: tx)
         let others = gates.inside.union(gates.leftAt.keys).union(ticked).subtracting(pupils.map(\.id) + adults.map(\.id))
         let formerPupils = try Directory.children(Array(others), in: tx)

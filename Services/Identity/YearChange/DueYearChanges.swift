@@ -40,6 +40,7 @@ struct DueYearChanges: RepeatedWork {
             """
             select y.id, y.school_id from year_change y join school s on s.id = y.school_id
             where y.state = 'scheduled' and not s.ended and y.followed_from is distinct from \(Self.digest)
+                and y.day_on > (\(now)::timestamptz at time zone s.time_zone)::date
             order by y.id
             """, as: UUID.self, UUID.self)
         _ = try await Round.each("school", of: stale, id: { _, school in school }, in: database) { id, _ in

@@ -68,7 +68,8 @@ package struct PublishYearResults: RepeatedWork {
             concat_ws(' ', \(isArchived), case when \(hasNewMarks) then 'marked' else concat_ws(' ',
                 \(Int(now.timeIntervalSince1970 / 3600))::bigint,
                 array(select id from timetable_stamp where school_id = y.school_id order by id),
-                (select (count(*), sum(version)) from result where \(ofYear) and part in ('year', 'final')),
+                (select (count(*), sum(version)) from result
+                    where school_id = y.school_id and year between y.year - 2 and y.year and part in ('year', 'final')),
                 (select count(*) from closed_period where \(ofYear)),
                 (select count(*) from period_opening where \(ofYear) and takes_back and not ended)) end)
             """

@@ -33,13 +33,28 @@ struct YearResults {
     }
 
     /// By pupil, the subjects that he has not passed: by the final result, or by the year's where there is none.
+    ///
+    /// A debt of an earlier year counts until it is made good or its grade is repeated, and is named with its year.
     private static func debts(of year: Int, at school: UUID, in tx: borrowing Transaction) throws -> [UUID: [String]] {
         let rows = try tx.rows(
             """
-            select distinct on (person_id, subject) person_id, subject, value from result
-            where school_id = \(school) and year = \(year) and part in ('year', 'final') and not ended and subject <> \(Behaviour.subject)
-            order by person_id, subject, part = 'final' desc
-            """, as: UUID.self, String.self, String.self)
-        return Dictionary(grouping: rows.filter { !Debt.isPassed($0.2) }, by: \.0).mapValues { $0.map(\.1) }
+            select r.person_id, r.subject, r.year from result r
+            where r.school_id = \(school) and r.year <= \(year) and r.part in ('year', 'final') and not r.ended
+                and r.subject <> \(Behaviour.subject) and r.value in \(Debt.failingList)
+                and not exists (
+                    select from result f
+                    where f.person_id = r.person_id and f.school_id = r.school_id and f.year = r.year
+                        and f.subject = r.subject and f.part = 'final' and r.part = 'year' and not f.ended)
+                and not exists (
+                    select from result again
+                    where again.person_id = r.person_id and again.year > r.year and again.year <= \(year)
+                        and again.grade <= r.grade and not again.ended)
+            order by r.person_id, r.year, r.subject
+            """, as: UUID.self, String.self, Int.self)
+        return Dictionary(grouping: rows, by: \.0).mapValues { debts in
+            debts.map { _, subject, failed in
+                failed == year ? subject : "\(subject) (\(failed)/\(String(failed + 1).suffix(2)))"
+            }
+        }
     }
 }

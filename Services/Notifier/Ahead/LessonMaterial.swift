@@ -31,6 +31,8 @@ struct LessonMaterial: Sendable {
     private let tasks: [Task]
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
+    /// What stands in their place in choosing lessons, for a child who waits for the change of year.
+    private let comingGroups: [UUID: [UUID: String]]
     /// By child, his class on that day.
     private let homes: [UUID: UUID]
 
@@ -85,6 +87,7 @@ struct LessonMaterial: Sendable {
         }
         self.homework = homework
         self.taught = taught
+        comingGroups = try published.groupsAfterTurn(of: children, in: tx)
         let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
         let isComing: SQL = "not ended and \(isDue)"
         // A lesson's homework for a named day is a task like those beside it.
@@ -111,11 +114,11 @@ struct LessonMaterial: Sendable {
     }
 
     /// The days of a child's class, oldest first: the day itself, the seven after it, and the next one with lessons.
-    func days(of child: ChildRecord) -> [ClassDay] { homes[child.id].flatMap { published.days[$0] } ?? [] }
+    func days(of child: ChildRecord) -> [ClassDay] { published.days(of: child.id, in: homes[child.id]) }
 
     /// Of a divided class a child has the lessons of his group, and of all groups where he is in none yet.
     func learns(_ child: UUID, _ subject: String, in group: UUID?) -> Bool {
-        let own: [UUID: String] = groups[child] ?? [:]
+        let own: [UUID: String] = comingGroups[child] ?? groups[child] ?? [:]
         return group.map { own[$0] != nil } ?? true || !own.values.contains(subject)
     }
 

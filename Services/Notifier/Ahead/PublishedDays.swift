@@ -27,7 +27,15 @@ struct PublishedDays: Sendable {
         let meals: [MenuMeal]
     }
 
+    /// Where a scheduled change of year takes a child.
+    struct Turn: Sendable, Codable {
+        let day: Day
+        /// Nil for a child who leaves.
+        let classID: UUID?
+    }
+
     private enum Row: Sendable {
+        case turn(Turn)
         case day(ClassDay)
         case calendar(SchoolDaysChanged)
         case hours(Hours)
@@ -41,6 +49,8 @@ struct PublishedDays: Sendable {
     private(set) var menus: [UUID: [Day: [MenuMeal]]] = [:]
     /// By child.
     private(set) var notes: [UUID: [AbsenceNote]] = [:]
+    /// By child.
+    private(set) var turns: [UUID: Turn] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
 
@@ -56,18 +66,24 @@ struct PublishedDays: Sendable {
         let last: Day = day + WhatComes.reach
         let rows: [(owner: UUID, row: Row)] = try tx.records(
             """
+            with coming as materialized (
+                select person_id, day, class_id from \(Directory.comingPlaces) p
+                where school_id = any(\(schools)) and person_id = any(\(children.map(\.id))))
             select 'day' as part, class_id as owner, day, jsonb_build_object(
                 'day', day, 'school', school_id, 'lessons', lessons, 'moves', coalesce(moves, '[]'),
                 'termName', term_name, 'termStarts', term_starts) as body
             from (
-                select * from class_day where class_id = any(\(classes + groups))
+                select * from class_day where class_id = any(\(classes + groups)::uuid[] || array(select class_id from coming))
                     and day between \(earliest ?? day) and \(last)
                 union all
-                select later.* from unnest(\(classes)) as wanted (id) cross join lateral (
+                select later.* from (select unnest(\(classes)::uuid[]) union select class_id from coming) as wanted (id)
+                cross join lateral (
                     select * from class_day where class_id = wanted.id and day > \(day)
                         and lessons @? '$[*] ? (@.isCancelled == false && @.isClub == false)'
                     order by day limit 1) as later
                 where later.day > \(last)) as known
+            union all
+            select 'turn', person_id, null, jsonb_build_object('day', day, 'classID', class_id) from coming
             union all
             select 'calendar', school_id, null, days from \(Directory.calendars) c where school_id = any(\(schools))
             union all
@@ -87,6 +103,7 @@ struct PublishedDays: Sendable {
             let read: Row =
                 switch try row["part", as: String.self] {
                 case "day": try .day(row["body", as: JSON<ClassDay>.self].value)
+                case "turn": try .turn(row["body", as: JSON<Turn>.self].value)
                 case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
                 case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
                 case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
@@ -97,12 +114,37 @@ struct PublishedDays: Sendable {
         for (owner, row) in rows {
             switch row {
             case .day(let one): days[owner, default: []].append(one)
+            case .turn(let turn): turns[owner] = turn
             case .calendar(let told): calendars[owner] = SchoolDays(told)
             case .hours(let told): hours[owner] = told
             case .menu(let menu): menus[owner, default: [:]][menu.day, default: []] += menu.meals
             case .note(let note): notes[owner, default: []].append(note)
             }
         }
+    }
+
+    /// Returns the days of a child's class, and from the day of a scheduled change of year on those of his next one.
+    func days(of child: UUID, in home: UUID?) -> [ClassDay] {
+        let present: [ClassDay] = home.flatMap { days[$0] } ?? []
+        guard let turn = turns[child] else { return present }
+        let next: [ClassDay] = turn.classID.flatMap { days[$0] } ?? []
+        return present.filter { $0.day < turn.day } + next.filter { $0.day >= turn.day }
+    }
+
+    /// Returns the children's groups on their first day in the next class, for those whose old class has no lessons left.
+    func groupsAfterTurn(of children: [ChildRecord], in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
+        var waiting: [Day: [UUID]] = [:]
+        for child in children {
+            guard let turn = turns[child.id] else { continue }
+            let isOver: Bool = days(of: child.id, in: child.classID).allSatisfy { $0.day >= turn.day || $0.lessons.isEmpty }
+            if isOver { waiting[turn.day, default: []].append(child.id) }
+        }
+        var found: [UUID: [UUID: String]] = [:]
+        for (day, ids) in waiting {
+            let groups: [UUID: [UUID: String]] = try Directory.groups(beside: ids, on: day, in: tx)
+            for id in ids { found[id] = groups[id] ?? [:] }
+        }
+        return found
     }
 
     func calendar(of schoolClass: UUID, at school: UUID) -> ClassCalendar {

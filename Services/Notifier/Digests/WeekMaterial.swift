@@ -41,6 +41,8 @@ struct WeekMaterial: Sendable {
     private let groups: [UUID: [UUID: String]]
     /// ``groups`` as of the week's first day; read only for children whose club met before the last day.
     private let earlierGroups: [UUID: [UUID: String]]
+    /// The groups after a scheduled change of year, for children whose old class has no lessons left.
+    private let comingGroups: [UUID: [UUID: String]]
     /// By child, his first day in the present class, where he has been in another.
     private let moves: [UUID: Day]
     /// The day on which the letters are sent.
@@ -71,6 +73,7 @@ struct WeekMaterial: Sendable {
             Dictionary(days.map { ($0.day, $0.lessons) }) { $1 }
         }
         self.lessons = lessons
+        comingGroups = try published.groupsAfterTurn(of: children, in: tx)
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
         earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
@@ -166,8 +169,10 @@ struct WeekMaterial: Sendable {
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.
     private func planned(for child: ChildRecord, on day: Day) -> [LessonSlot] {
         let own = groups[child.id] ?? [:]
-        let ofClass = (child.classID.flatMap { lessons[$0]?[day] } ?? []).filter { lesson in
-            lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
+        let halves: [UUID: String] = comingGroups[child.id] ?? own
+        let held: [LessonSlot] = published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
+        let ofClass = held.filter { lesson in
+            lesson.groupID.map { halves[$0] != nil } ?? true || !halves.values.contains(lesson.subject)
         }
         // A club that he joined during the week may have met without him.
         let clubs = own.keys.filter { day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil }

@@ -59,7 +59,7 @@ import Testing
             select concat_ws(' ', l.kind, o.number, l.council_number, count(*)) from order_line l left join pupil_order o on o.id = l.order_id
             where l.state = 'done' and l.change_id is not null group by l.kind, o.number, l.council_number order by 1
             """, as: String.self)
-        #expect(lines == ["enrolment 79", "graduation 42 7 44", "leaving 6", "leaving 7 25", "promotion 41 7 536", "repeating 41 7 1"])
+        #expect(lines == ["enrolment 79", "graduation 42 7 44", "leaving 7 31", "promotion 41 7 536", "repeating 41 7 1"])
         #expect(try await school.rights("T7Б")?.roles.compactMap(\.classID) == [try await school.classID("8Б")])
         #expect(try await school.rights("T11А")?.roles.compactMap(\.classID) == [])
     }

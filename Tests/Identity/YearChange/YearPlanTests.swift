@@ -51,6 +51,40 @@ import Testing
         #expect(plan.nextClasses.map(plan.teachers) == [[], plan.classes[0].teachers, plan.classes[1].teachers, plan.classes[3].teachers])
     }
 
+    @Test("An emptied class gets the staff of the one that arrives, unless somebody was appointed to it since")
+    func emptied() throws {
+        let day: Day = try #require(Day("2027-09-01"))
+        let tenth = YearPlan.SchoolClass(id: .v7(), name: ClassName(grade: 10, letter: "А"), teachers: [.v7()], tutors: [.v7()])
+        var last = YearPlan.SchoolClass(id: .v7(), name: ClassName(grade: 11, letter: "А"), teachers: [.v7()], tutors: [.v7()])
+        let pupils = [YearPlan.Pupil(id: .v7(), name: PersonName(surname: "Лосев", given: "Иван"), classID: tenth.id)]
+        #expect(YearPlan(day: day, classes: [tenth, last], pupils: pupils).teachers(of: last.name) == last.teachers)
+        last.formerStaff = Set(last.teachers + last.tutors)
+        let plan = YearPlan(day: day, classes: [tenth, last], pupils: pupils)
+        #expect(plan.teachers(of: last.name) == tenth.teachers && plan.tutors(of: last.name) == tenth.tutors)
+    }
+
+    @Test("A teacher who would lead two classes is named") func twoClasses() throws {
+        let proposed: YearPlan = try plan(["4А", "9А", "10А"])
+        #expect(proposed.sharingClasses == [])
+        let chosen = YearPlan(
+            day: proposed.day, classes: proposed.classes, pupils: proposed.moves.map(\.pupil),
+            chosenTeachers: [ClassName(grade: 5, letter: "А"): proposed.classes[1].teachers])
+        #expect(chosen.sharingClasses.map(\.compact) == ["5А", "10А"])
+    }
+
+    @Test("MV-7: who finishes grade 9 is no graduate of a school with grade 11, whichever order says so")
+    func finishers() throws {
+        let proposed: YearPlan = try plan(["9А", "11А"])
+        let ordered: [YearPlan.Pupil] = proposed.moves.map { move in
+            var pupil: YearPlan.Pupil = move.pupil
+            pupil.ownOrder = YearPlan.OwnOrder(to: nil, reason: .finished)
+            return pupil
+        }
+        let byOrder = YearTally(YearPlan(day: proposed.day, classes: proposed.classes, pupils: ordered))
+        let byChange = YearTally(try plan(["9А", "11А"], choice: YearPlan.Choice(decision: .leaves, reason: .finished)))
+        #expect(byOrder == byChange && byOrder.graduates == 1 && byOrder.finished == 1)
+    }
+
     @Test("The summer's change is the current one until 31 October") func years() {
         #expect(
             ["2026-12-27", "2027-06-30", "2027-10-31", "2027-11-01"].compactMap { Day($0) }.map(YearChange.year) == [

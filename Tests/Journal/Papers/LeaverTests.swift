@@ -123,7 +123,9 @@ import Web
         // Masha and Egor, who have no order, are the other two of the 532.
         move(530, .promotion, from: sixth, to: seventh)
         move(44, .graduation, from: last, to: nil)
-        move(25, .leaving, from: ninth, to: nil, reason: .finished)
+        move(15, .leaving, from: ninth, to: nil, reason: .finished)
+        // By an order of their own, which the secretary writes as one of graduation.
+        move(10, .graduation, from: ninth, to: nil)
         move(6, .leaving, from: ninth, to: nil, reason: .familysWish)
         move(70, .enrolment, from: nil, to: first)
         move(9, .enrolment, from: nil, to: seventh)
@@ -139,7 +141,7 @@ import Web
             let report = try await ShownReport.read(by: head, at: reported.ofSchool + "/view?kind=movement&year=2026&part=1")
             #expect(
                 report.parts.map { $0.figures.map(\.cell.text) } == [
-                    ["616", "0", "0", "616"], ["612", "44", "31", "70", "9", "616", "530", "4", "1"],
+                    ["616", "0", "0", "616"], ["612", "44", "25", "6", "70", "9", "616", "530", "4", "1"],
                 ])
             #expect(report.lines().contains("7 «Б» | 545 | 0 | 0 | 545") && report.table("Переводы между классами") == nil)
             let left = report.lines("Кто выбыл за лето")
@@ -153,6 +155,10 @@ import Web
             let decisions = summary.lines().filter { $0.hasSuffix(", протокол № 7 от 27.05.2026") }
             #expect(decisions.count == 535 && decisions.count { $0.contains("Переведён в 7 класс условно,") } == 4)
             #expect(decisions.first?.contains("Оставлен на повторное обучение") == true)
+            let ofNinth = "/journal/classes/\(ninth.text)/reports/view?kind=summary&year=2025"
+            let gone: [String] = try await ShownReport.read(by: head, at: ofNinth).lines()
+            let finished: Int = gone.count { $0.hasSuffix("из 9 класса, протокол № 7 от 27.05.2026") }
+            #expect(finished == 31, "the six who left at their family's wish have the council's decision too")
         }
     }
 

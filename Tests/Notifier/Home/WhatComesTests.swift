@@ -40,6 +40,31 @@ import Web
         try await school.database.transaction { try NotifierHearings.remember(days: [Received(event)], at: now, in: $0) }
     }
 
+    @Test("MV-11: on the eve of a change of year a child's next lessons are those of his next class")
+    func changeOfYear() async throws {
+        try await school.open()
+        let next: UUID = .v7()
+        let monday: Day = friday + 3
+        try await publish(monday)
+        let lesson = LessonSlot(
+            lessonID: .v7(), number: 1, startsAt: TimeOfDay.midnight.adding(minutes: 540),
+            endsAt: TimeOfDay.midnight.adding(minutes: 585), subject: "Химия", room: nil, isCancelled: false, isClub: false)
+        let planned = ClassDayChanged(
+            classDayID: .v7(), classID: next, schoolID: school.school, day: monday, version: 1, lessons: [lesson])
+        let places = ComingPlaces(pupils: [.init(personID: school.masha, classID: next), .init(personID: school.egor, classID: nil)])
+        let change = YearChangeChanged(
+            changeID: .v7(), version: 1, schoolID: school.school, year: 2025, state: .scheduled, day: monday, coming: places)
+        let now: Date = at(friday, 15)
+        let subjects: [[String]] = try await school.database.transaction { [school] tx in
+            try NotifierHearings.remember(days: [Received(planned)], at: now, in: tx)
+            try Directory.noteComingYear(Received(change), in: tx)
+            let children: [ChildRecord] = try Directory.children([school.masha, school.egor], in: tx)
+            let material = try LessonMaterial(of: children, on: monday - 1, in: tx)
+            return children.map { material.lessons(of: $0, on: monday).map(\.subject) }
+        }
+        #expect(subjects == [["Химия"], []])
+    }
+
     private func calendar(
         _ version: Int64, holidays: ClosedRange<Day>? = nil, dayOff: Day? = nil, short: Day? = nil
     ) async throws {

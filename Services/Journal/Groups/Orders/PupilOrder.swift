@@ -42,7 +42,8 @@ struct PupilOrder: Sendable, Equatable {
         let isGirl = pupil?.gender == .female
         let next = grade == 1 ? visit.tr("to the second grade") : visit.tr("to grade %@", grade + 1)
         let said: String
-        if finishesSchool {
+        // Whoever leaves with the last grade of a level passed has finished it, whatever takes him away.
+        if finishesSchool || kind == .leaving && [9, 11, 12].contains(grade) {
             said = isGirl ? visit.tr("She has finished grade %@", grade) : visit.tr("He has finished grade %@", grade)
         } else if kind == .repeating {
             said = isGirl ? visit.tr("She repeats grade %@", grade) : visit.tr("He repeats grade %@", grade)
@@ -51,7 +52,8 @@ struct PupilOrder: Sendable, Equatable {
         } else {
             said = isGirl ? visit.tr("She is promoted %@", next) : visit.tr("He is promoted %@", next)
         }
-        let ground = council.map { visit.tr("minutes No. %@", $0.words(visit)) } ?? paper?.asOrder(visit)
+        let order: SignedPaper? = kind == .leaving && !finishesSchool ? nil : paper
+        let ground = council.map { visit.tr("minutes No. %@", $0.words(visit)) } ?? order?.asOrder(visit)
         return [said, ground].compactMap(\.self).joined(separator: ", ")
     }
 }
@@ -112,7 +114,11 @@ struct PupilOrders: Sendable {
     }
 
     /// Returns the latest order line that concludes a pupil's year: promotion, repetition or graduation.
+    ///
+    /// Without one, the line by which he left in the summer carries the council's decision.
     func concluding(_ year: Int, of pupil: UUID) -> PupilOrder? {
-        all(of: pupil).last { $0.year == year && ($0.kind == .promotion || $0.kind == .repeating || $0.finishesSchool) }
+        let ofYear: [PupilOrder] = all(of: pupil).filter { $0.year == year }
+        return ofYear.last { $0.kind == .promotion || $0.kind == .repeating || $0.finishesSchool }
+            ?? ofYear.last { $0.kind == .leaving }
     }
 }

@@ -35,6 +35,8 @@ struct LeaverPapers: Sendable {
     private let results: [Given]
     /// The pupil's subjects in the year of leaving, with or without marks.
     private let subjects: [String]
+    /// The line that concludes that year; nil for a pupil who leaves in its course.
+    private let conclusion: PupilOrder?
 
     init(_ leaver: Leaver, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let leaving = leaver.leavings.first else { throw Problem.notFound }
@@ -63,6 +65,7 @@ struct LeaverPapers: Sendable {
         let taught = try isPlanned ? Self.subjects(of: child.id, in: home, on: day, timetable, in: tx) : []
         (self.child, self.leaving, self.parts, self.className) = (child, leaving, parts, className)
         (self.marks, self.results, subjects) = (marks, results, Self.sorted(marked + taught))
+        conclusion = try PupilOrders(of: [child.id], school: school, in: tx).concluding(year.year, of: child.id)
         birthday = try Birthdays.of([child.id], in: tx)[child.id]
         head = try PaperHead(school: school, schoolClass: nil, parts.year, of: parts, isIssuedToday: true, visit, in: tx)
         rules = try AssessmentRules.of(school: school, in: tx)
@@ -136,9 +139,11 @@ struct LeaverPapers: Sendable {
     }
 
     private func particulars(_ visit: Visit) -> [Paper.Block] {
+        let decision: String? = className.flatMap { conclusion?.decision(about: child, grade: $0.grade, visit) }
         let facts: [(String, String?)] = [
             (visit.tr("Date of birth"), birthday?.withYear ?? "______________"), (visit.tr("Time of study"), leaving.times(visit)),
             (visit.tr("Class"), className?.text), (visit.tr("Personal file"), leaving.fileNumber),
+            (visit.tr("Decision of the council"), decision),
             (visit.tr("Order of leaving"), "№ " + (leaving.order?.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")),
         ]
         return facts.compactMap { title, value in value.map { Paper.Block.fact(title, .text($0)) } }

@@ -17,7 +17,7 @@ struct Debt: Sendable, Equatable {
     private static let afterwards = 100
     private static let failing = ["2", "1", "н/а", "незач"]
     /// The failing values as a SQL literal: a cached query plan cannot use `result_not_passed` with parameters.
-    private static let failingList: SQL = "(\(unescaped: failing.map { "'\($0)'" }.joined(separator: ", ")))"
+    static let failingList: SQL = "(\(unescaped: failing.map { "'\($0)'" }.joined(separator: ", ")))"
 
     /// The identifier of the failed result of the year.
     let id: UUID

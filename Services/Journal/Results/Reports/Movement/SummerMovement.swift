@@ -45,13 +45,18 @@ struct SummerMovement {
     func part(_ tables: MoveTables, _ scope: ReportScope, _ visit: Visit) -> ReportPart {
         let count = movement.count(of: classes)
         let firstClasses = Set(scope.schoolClasses.filter { $0.name.grade == 1 }.map(\.id))
-        let graduates = moves.count { !$0.isArrival && tables.words.line(of: $0)?.kind == .graduation }
+        // The grade tells a graduate from one who leaves after a level, whichever kind of order says that he finished.
+        let highest: Int? = scope.schoolClasses.map(\.name.grade).max()
+        let lastClasses: Set<UUID> = Set(scope.schoolClasses.filter { $0.name.grade == highest }.map(\.id))
+        let finished = moves.filter { !$0.isArrival && tables.words.line(of: $0)?.finishesSchool == true }
+        let graduates: Int = finished.count { lastClasses.contains($0.classID) }
         let beginners = moves.count { $0.isArrival && firstClasses.contains($0.classID) }
         let decided = stayers.compactMap { tables.words.orders.concluding(year, of: $0) }.filter { $0.effectiveOn <= days.end }
         let promoted = decided.filter { $0.kind == .promotion }
         var figures: [(String, Int)] = [
             (visit.tr("Pupils at the end of the year"), count.atStart), (visit.tr("Graduated"), graduates),
-            (visit.tr("Left otherwise"), count.left - graduates), (visit.tr("Came to the first grade"), beginners),
+            (visit.tr("Left with a level finished"), finished.count - graduates),
+            (visit.tr("Left otherwise"), count.left - finished.count), (visit.tr("Came to the first grade"), beginners),
             (visit.tr("Came to other grades"), count.arrived - beginners), (visit.tr("Pupils after the summer"), count.atEnd),
         ]
         if !decided.isEmpty {
