@@ -129,7 +129,9 @@ struct GateLog: Sendable {
 
     private static func refusal(of entry: Entry, for visit: Visit) -> String? {
         guard let code = entry.reason else { return nil }
-        let reason = visit.tr((RefusalReason(rawValue: code) ?? .byGate).english)
+        let known = RefusalReason(rawValue: code) ?? .byGate
+        let isLeavers = known == .unknownCard && entry.person != nil
+        let reason = isLeavers ? visit.tr("The card of a pupil who has left") : visit.tr(known.english)
         return entry.wasLetThrough ? visit.tr("The gate opened all the same. %@", reason) : visit.tr("Refused. %@", reason)
     }
 }

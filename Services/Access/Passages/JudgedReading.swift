@@ -25,6 +25,8 @@ struct JudgedReading {
     private var number: CardNumber?
     /// The card's holder; nil for a card that is nobody's at this school.
     private(set) var person: UUID?
+    /// The leaver whose card it was, for a card that is nobody's now.
+    private var leaver: UUID?
     /// Why the card does not open; nil when it does.
     private var reason: RefusalReason?
 
@@ -66,7 +68,8 @@ struct JudgedReading {
         guard outcome == .refused || outcome == .unknownCard else { return nil }
         let id = reading.question.map { Refusal.id(ofQuestion: $0, card: number, at: device.id, on: day) }
         return Refusal(
-            id: id ?? .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id, personID: person,
+            id: id ?? .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id,
+            personID: person ?? leaver,
             card: number.flatMap { reading.user == nil ? nil : $0.text } ?? reading.cardText, reason: (reason ?? .byGate).rawValue,
             direction: direction, occurredAt: occurredAt, day: day, wasLetThrough: reading.result == .passed)
     }
@@ -77,7 +80,7 @@ struct JudgedReading {
         if reading.slips.contains(.unknownResult) { return .unknownResult }
         if reading.slips.contains(.unknownDirection), device.direction == nil { return .unknownDirection }
         if reason == .unreadable { return .unreadableCard }
-        if reason == .unknownCard { return number == nil ? .unknownUser : .unknownCard }
+        if reason == .unknownCard, leaver == nil { return number == nil ? .unknownUser : .unknownCard }
         if reason == .notOfThisSchool { return .unknownCard }
         if !reading.hasRepeatKey { return .noRepeatKey }
         if reading.slips.contains(.unreadableTime) { return .unreadableTime }
@@ -102,6 +105,11 @@ struct JudgedReading {
         }
         for (index, admission) in zip(asked, try PastCards.admissions(of: questions, in: tx)) {
             (all[index].person, all[index].reason) = (admission.person, admission.reason)
+        }
+        let unknown = zip(asked, questions).filter { index, _ in all[index].reason == .unknownCard }
+        let leavers = try LeaversCards(for: unknown.map(\.1.number), in: tx)
+        for (index, question) in unknown {
+            all[index].leaver = leavers.holder(of: question.number, at: question.schoolID)
         }
     }
 

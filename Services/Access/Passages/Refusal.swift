@@ -8,6 +8,7 @@ struct Refusal: Sendable, Equatable {
     let schoolID: UUID
     let deviceID: UUID
     /// The card's holder; nil for a card that is nobody's at this school, so the guard sees no other school's names.
+    /// With the reason `unknownCard`, the leaver whose card it was.
     let personID: UUID?
     /// The card's number as the device sent it.
     let card: String

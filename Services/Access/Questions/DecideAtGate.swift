@@ -57,8 +57,12 @@ struct DecideAtGate: Sendable {
         let way = direction ?? (decision.verdict.allows || fault == .earlyLeave ? .left : nil)
         do {
             try await database.transaction { tx in
+                let unknown: [CardNumber] = fault == .unknownCard ? [number].compactMap(\.self) : []
+                let leavers = try LeaversCards(for: unknown, in: tx)
+                let leaver = unknown.first.flatMap { leavers.holder(of: $0, at: device.schoolID) }
                 try Refusal.record(
-                    question: question.id, at: device, card: question.card, number: number, person: decision.person,
+                    question: question.id, at: device, card: question.card, number: number,
+                    person: decision.person ?? leaver,
                     reason: fault.rawValue, direction: way, time: now, day: decision.day, wasLetThrough: decision.verdict.allows, in: tx)
             }
             await GateNews.tell(device.schoolID, database)

@@ -130,6 +130,62 @@ import Testing
         #expect(try await opens(SchoolWithLibrary.card) == newcomer)
     }
 
+    @Test("MV-13: the guard of her own school, and no other, reads a graduate's card as hers until it is handed on")
+    func leaversCard() async throws {
+        try await school.story { client in
+            let school = school
+            try await openClasses()
+            try await school.openGate()
+            for step in steps(2) { try await place(step) }
+            try await school.pass(0, .entered, at: Date() + 5)
+            let keeper = try await school.browser(client, school.gateGuard)
+            let here = "/access/schools/\(school.school.text)"
+            let log = try await keeper.get("\(here)/log").body
+            #expect(log.contains("Белова Маша") && log.contains("Карта выбывшего ученика"))
+            #expect(try await school.database.rows("select count(*) from passage", as: Int.self) == [0])
+            let card = SchoolWithLibrary.gateCard(0)
+            #expect(try await keeper.get("\(here)/by-hand?who=\(card)").body.contains("выбыл из школы: Белова Маша"))
+            let (other, otherGuard) = try await school.neighbour()
+            let next = try await school.browser(client, otherGuard)
+            for page in ["by-hand", "inside", "log"] {
+                let seen = try await next.get("/access/schools/\(other.text)/\(page)?who=\(card)").body
+                #expect(!seen.contains("Белова"))
+            }
+            try await give(card, to: newcomer)
+            #expect(try await !keeper.get("\(here)/by-hand?who=\(card)").body.contains("Белова"))
+        }
+    }
+
+    @Test("MV-13: in summer a coming class gets its textbooks before the day, and gives back last year's alone")
+    func textbooksAhead() async throws {
+        try await school.story { client in
+            let school = school
+            let nextClass = nextClass
+            try await openClasses()
+            let algebra = try await school.book("Алгебра", .textbook, copies: 5, grades: Grades(7, 7))
+            let physics = try await school.book("Физика", .textbook, copies: 5, grades: Grades(8, 8))
+            let year = SchoolYear(of: school.today)
+            let places = steps(0).map { ComingPlaces.Place(personID: $0.personID, classID: $0.toClassID) }
+            let scheduled = YearChangeChanged(
+                changeID: change, version: 1, schoolID: school.school, year: year.number - 1, state: .scheduled,
+                day: school.today + 5, coming: ComingPlaces(pupils: places))
+            let given = try await school.database.transaction { tx in
+                _ = try school.counter.lend([algebra], toClass: school.schoolClass, in: tx)
+                try tx.execute("update library_loan set lent_on = \(year.firstDay - 300), due_on = \(year.firstDay)")
+                try WhenYearChanges.react(to: Received(scheduled), in: tx, school.outbox)
+                return try school.counter.lend([physics], toClass: nextClass, in: tx)
+            }
+            #expect(given == 3)
+            #expect(try await school.open(of: school.pupils[1]).map(\.title) == ["Алгебра"])
+            let librarian = try await school.browser(client, school.librarian)
+            let page = try await librarian.get("/access/classes/\(nextClass.text)/textbooks").body
+            #expect(page.contains("уже новые составы") && page.contains("Гусева Анна") && !page.contains("Белова"))
+            #expect(page.matches(of: /name="loan" value="[^"]+" checked/).count == 3)
+            let list = try await librarian.get("/access/schools/\(school.school.text)/library/last-year").body
+            #expect(list.contains(/(?s)Выпускники и выбывшие.*Белова Маша.*Волков Егор.*8\u{a0}«Б».*Гусева Анна/))
+        }
+    }
+
     @Test("MV-13: a graduate's family sees her book and cannot prolong it") func noProlongation() async throws {
         try await school.story { client in
             try await openClasses()

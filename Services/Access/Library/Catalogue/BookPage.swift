@@ -95,8 +95,10 @@ extension Visit {
 
     /// Says that a card does not work, why, and whose it is.
     func refusal(ofCard status: CardStatus, of reader: Reader) -> String {
-        status == .suspended
-            ? tr("The card is suspended while its holder has a temporary one: %@.", name(reader))
-            : tr("The card is blocked: %@.", name(reader))
+        switch status {
+        case .suspended: tr("The card is suspended while its holder has a temporary one: %@.", name(reader))
+        case .ended: tr("The card ended when its holder left the school: %@.", reader.listedName ?? "")
+        case .active, .blocked: tr("The card is blocked: %@.", name(reader))
+        }
     }
 }

@@ -29,7 +29,7 @@ struct LeftoverBooksPage: Page {
     let section = "library-desk"
     let lede: String?
     let counter: String
-    /// The notice that a year change is scheduled and the classes are still last year's.
+    /// The notice that a year change is scheduled, which says whether the classes are last year's or the coming ones.
     let awaited: String?
     let groups: [Group]
     let nothing: StateBlock
@@ -42,6 +42,18 @@ extension LeftoverBooksPage {
         let formerClasses: [UUID: ClassName]
         let classes: [ClassRecord]
         let awaited: Day?
+        let textbookClasses: TextbookClasses
+
+        /// Whether a reader has left, or leaves with the coming year.
+        func isGone(_ reader: Reader) -> Bool {
+            reader.hasLeft || textbookClasses.coming?.leavers.contains(reader.id) == true
+        }
+
+        /// The class on whose page a pupil's textbooks stand.
+        func className(of reader: Reader) -> ClassName? {
+            guard let id = textbookClasses.coming?.classID(of: reader.id) else { return reader.className }
+            return classes.first { $0.id == id }?.name
+        }
     }
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -50,10 +62,13 @@ extension LeftoverBooksPage {
         let read = try await database.read { tx -> Read in
             let loans = try leftover.loans(in: tx)
             let readers = try Reader.these(Array(Set(loans.map(\.personID))), at: school, in: tx)
+            let classes = try TextbookClasses(school: school, today: visit.today, in: tx)
+            let gone = readers.values.filter(\.hasLeft).map(\.id) + (classes.coming?.leavers ?? [])
             return try Read(
                 loans: loans, readers: readers,
-                formerClasses: Self.lastClasses(of: readers.values.filter(\.hasLeft).map(\.id), at: school, in: tx),
-                classes: Directory.classes(ofSchool: school, in: tx), awaited: SchoolYear.awaitedChange(at: school, in: tx))
+                formerClasses: Self.lastClasses(of: gone, at: school, in: tx),
+                classes: Directory.classes(ofSchool: school, in: tx),
+                awaited: SchoolYear.awaitedChange(at: school, in: tx), textbookClasses: classes)
         }
         let byReader = Dictionary(grouping: read.loans, by: \.personID)
         func books(of readers: [Reader]) -> Int { readers.reduce(0) { $0 + (byReader[$1.id]?.count ?? 0) } }
@@ -73,9 +88,10 @@ extension LeftoverBooksPage {
                 name: name, count: visit.trn(books(of: readers), "%d book", "%d books"),
                 people: readers.sorted { place($0) < place($1) }.map(person), textbooks: textbooks)
         }
-        let gone = read.readers.values.filter(\.hasLeft)
-        let here = read.readers.values.filter { !$0.hasLeft }
-        let byClass = Dictionary(grouping: here.filter(\.isPupil), by: \.className).sorted { ($0.key ?? last) < ($1.key ?? last) }
+        let gone = read.readers.values.filter(read.isGone)
+        let here = read.readers.values.filter { !read.isGone($0) }
+        let byClass = Dictionary(grouping: here.filter(\.isPupil), by: read.className(of:))
+            .sorted { ($0.key ?? last) < ($1.key ?? last) }
         let classes = byClass.map { name, pupils -> Group in
             let id = read.classes.first { $0.name == name }?.id
             return group(
@@ -86,7 +102,7 @@ extension LeftoverBooksPage {
         title = visit.tr("Last year's books")
         lede = visit.sentence(of: LeftoverBooks.Counts(ofLeavers: books(of: gone), oldTextbooks: books(of: here)))
         counter = Routes.address("/access/schools/{school}/library", school)
-        awaited = read.awaited.map(visit.sentence(classesChangeOn:))
+        awaited = read.awaited.map { visit.sentence(classesChangeOn: $0, read.textbookClasses) }
         groups = all.filter { !$0.people.isEmpty }
         nothing = .empty(
             visit.tr("Last year's books are back"), visit.tr("Graduates and leavers have none, and nobody has an old textbook."))
@@ -112,9 +128,9 @@ extension Visit {
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
 
-    func sentence(classesChangeOn day: Day) -> String {
-        tr(
-            "Pupils go to their new classes on %@. Until then they stand here in their old ones: give out the new sets afterwards.",
-            format.date(day))
+    func sentence(classesChangeOn day: Day, _ classes: TextbookClasses) -> String {
+        classes.coming == nil
+            ? tr("Pupils go to their new classes on %@. Until July they stand here in the old ones.", format.date(day))
+            : tr("Pupils go to their new classes on %@. They stand here in the new ones already.", format.date(day))
     }
 }

@@ -43,7 +43,8 @@ struct ClassTextbooksForm {
         let leftover = LeftoverBooks(school: record.schoolID, today: visit.today)
         let (count, areOld) = try await database.transaction { tx -> (Int, Bool) in
             // Of this class alone, whatever a form says.
-            let pupils = try Directory.pupils(of: record.id, in: tx).map(\.id)
+            let classes = try TextbookClasses(school: record.schoolID, today: visit.today, in: tx)
+            let pupils = try classes.pupils(of: record.id, in: tx).map(\.id)
             let ticked = Set(loans)
             let own = try Loan.open(of: pupils, at: record.schoolID, in: tx).filter { ticked.contains($0.id) }
             return (try counter.takeBack(own.map(\.id), in: tx), !own.isEmpty && own.allSatisfy(leftover.isOldTextbook))

@@ -35,7 +35,7 @@ struct ClassTextbooksPage: Page {
     let counter: String
     let catalogue: String
     let done: String?
-    /// The notice that a year change is scheduled and the class still has last year's pupils.
+    /// The notice that a year change is scheduled, which says whether the class is last year's or the coming one.
     let awaited: String?
     /// Whether the class has textbooks of two years.
     let isOfTwoYears: Bool
@@ -70,6 +70,7 @@ extension ClassTextbooksPage {
 
     private struct Read {
         let record: ClassRecord
+        let classes: TextbookClasses
         let pupils: [ChildRecord]
         let books: [Book]
         let loans: [Loan]
@@ -80,7 +81,8 @@ extension ClassTextbooksPage {
         init(schoolClass id: UUID, today: Day, in tx: borrowing Transaction) throws {
             guard let record = try Directory.schoolClass(id, in: tx) else { throw Problem.notFound }
             self.record = record
-            pupils = try Directory.pupils(of: id, in: tx)
+            classes = try TextbookClasses(school: record.schoolID, today: today, in: tx)
+            pupils = try classes.pupils(of: id, in: tx)
             books = try Book.textbooks(forGrade: record.name.grade, at: record.schoolID, in: tx)
             loans = try Loan.open(of: pupils.map(\.id), at: record.schoolID, .textbook, in: tx)
             due = try DueDays(school: record.schoolID, today: today, in: tx)
@@ -101,7 +103,7 @@ extension ClassTextbooksPage {
         let read = try await database.read { tx in try Read(schoolClass: id, today: visit.today, in: tx) }
         let old = read.loans.filter(LeftoverBooks(school: read.record.schoolID, today: visit.today).isOldTextbook)
         isOfTwoYears = !old.isEmpty && old.count < read.loans.count
-        awaited = read.awaited.map(visit.sentence(classesChangeOn:))
+        awaited = read.awaited.map { visit.sentence(classesChangeOn: $0, read.classes) }
         title = visit.tr("Textbooks of %@", read.record.name.text)
         counter = Routes.address("/access/schools/{school}/library", read.record.schoolID)
         catalogue = Routes.address("/access/schools/{school}/books", read.record.schoolID)

@@ -171,7 +171,8 @@ extension LibraryCounter {
     /// - Returns: how many books were given out or left with their readers.
     func lend(_ books: [UUID], toClass schoolClass: UUID, until: Day? = nil, in tx: borrowing Transaction) throws -> Int {
         let rules = try LoanRules.lock(school, in: tx)
-        let pupils = try Directory.pupils(of: schoolClass, in: tx).map(\.id)
+        let classes = try TextbookClasses(school: school, today: today, in: tx)
+        let pupils = try classes.pupils(of: schoolClass, in: tx).map(\.id)
         let days = try DueDays(school: school, today: today, in: tx)
         let leftover = LeftoverBooks(school: school, today: today)
         let old = try Loan.open(of: pupils, at: school, .textbook, in: tx).filter {

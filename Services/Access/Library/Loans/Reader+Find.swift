@@ -18,7 +18,7 @@ extension Reader {
         case several([Reader])
         /// A class, with everybody in it.
         case schoolClass(UUID, [Reader])
-        /// The holder of a card that is blocked or suspended.
+        /// The holder of a card that is blocked or suspended, or that ended when he left.
         case stoppedCard(Reader, CardStatus)
         case nobody
     }
@@ -29,6 +29,9 @@ extension Reader {
     /// The holder of the card that a text names, or several if it fits their cards; nil if it names no card of this school's readers.
     static func find(card typed: String, at school: UUID, in tx: borrowing Transaction) throws -> Found? {
         let found = Dictionary(grouping: try CardNumber.lookUp(typed: typed) { try Card.alike($0, in: tx) }, by: \.personID)
+        if found.isEmpty, let gone = try LeaversCards.holders(typed: typed, at: school, in: tx).first {
+            return try these([gone], at: school, in: tx)[gone].map { .stoppedCard($0, .ended) }
+        }
         let holders = try found.keys.sorted().compactMap { try reader($0, at: school, in: tx) }
         guard holders.count < 2 else { return .several(holders) }
         guard let reader = holders.first, let cards = found[reader.id], let card = cards.first else { return nil }
