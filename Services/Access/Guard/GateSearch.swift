@@ -29,7 +29,9 @@ struct GateSearch: Sendable {
         let leavers = try holders.isEmpty ? LeaversCards.holders(typed: typed, at: school, in: tx) : []
         let all = try Self.candidates(at: school, on: day, withFormerPupils: withFormerPupils, in: tx)
         let named = Set(spellings.lazy.map { Self.named($0, among: all) }.first { !$0.isEmpty } ?? [])
-        let ids = (all.map(\.id).filter { holders.contains($0) || named.contains($0) } + leavers).withoutRepeats
+        let ids =
+            all.map(\.id).filter { holders.contains($0) || named.contains($0) }
+            + leavers.filter { !named.contains($0) }
         let found = try Reader.these(ids, at: school, in: tx)
         people = ids.compactMap { found[$0] }
     }
