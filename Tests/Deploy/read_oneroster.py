@@ -27,6 +27,9 @@ COLUMNS = {
              " userProfileSourcedId",
     "enrollments": "classSourcedId*>classes schoolSourcedId*>orgs userSourcedId*>users role*=administrator|proctor|student|teacher primary"
                    " beginDate:date endDate:date",
+    "demographics": "birthDate:date sex=male|female americanIndianOrAlaskaNative asian blackOrAfricanAmerican"
+                    " nativeHawaiianOrOtherPacificIslander white demographicRaceTwoOrMoreRaces hispanicOrLatinoEthnicity"
+                    " countryOfBirthCode stateOfBirthAbbreviation cityOfBirth publicSchoolResidenceStatus",
     "categories": "title* weight",
     "lineItems": "title* description assignDate*:date dueDate*:date classSourcedId*>classes categorySourcedId*>categories"
                  " academicSessionSourcedId*>academicSessions resultValueMin:number resultValueMax:number schoolSourcedId*>orgs",
@@ -72,6 +75,8 @@ def check(folder: Path) -> None:
     # A list in a cell is no key to frictionless.
     agents = {agent for user in bulk["users"] for agent in user["agentSourcedIds"].split(",") if agent}
     assert agents <= {user["sourcedId"] for user in bulk["users"]}
+    assert {row["sourcedId"] for row in bulk["demographics"]} <= {user["sourcedId"] for user in bulk["users"]}
+    assert not any({"\r", "\n"} & set(cell) for content in bulk.values() for row in content for cell in row.values())
     print(*(f"{name}={len(content)}" for name, content in bulk.items()), f"absent={list(modes.values()).count('absent')}")
 
 

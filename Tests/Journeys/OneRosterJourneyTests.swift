@@ -152,7 +152,7 @@ import Testing
                 """
                 with written as (
                     insert into lesson (id, school_id, class_id, day, number, subject, topic, work, recorded_at)
-                    select gen_random_uuid(), school_id, id, \(SchoolZone.moscow.day(of: Date())), 1, 'Алгебра', 'Дроби, "целые"', 'Тест', now()
+                    select gen_random_uuid(), school_id, id, \(SchoolZone.moscow.day(of: Date())), 1, 'Алгебра', 'Дроби,' || chr(13) || chr(10) || '"целые"', 'Тест', now()
                     from directory_class where school_id = \(old.school) returning id)
                 insert into mark (id, lesson_id, person_id, value, given_by_name, given_at)
                 select gen_random_uuid(), written.id, p.id, case when p.roster_number = 'P1' then 'зач' else '4' end, 'Н. Л.', now()
@@ -162,7 +162,11 @@ import Testing
             let bare = try await old.export(withMarks: false)
             let whole = try await old.export(withMarks: true)
             let counts = try await readByFrictionless(whole)
-            for count in ["users=71", "roles=71", "courses=2", "classes=3", "enrollments=59", "lineItems=1", "results=2", "absent=11"] {
+            let expected: [String] = [
+                "users=71", "roles=71", "demographics=71", "courses=3", "classes=4", "enrollments=87", "lineItems=1",
+                "results=2", "absent=10",
+            ]
+            for count in expected {
                 #expect(counts.split(whereSeparator: \.isWhitespace).contains(Substring(count)), "\(count) in \(counts)")
             }
             let tables = try await old.journal.database.read { tx in
@@ -171,8 +175,8 @@ import Testing
             let marks = String(decoding: try Archive(tables)?.content(of: "marks.csv") ?? Data(), as: UTF8.self)
             #expect(marks.contains("Ученикова2 ") && !marks.contains("Чужая"))
             let manifest = String(decoding: try Archive(bare)?.content(of: "manifest.csv") ?? Data(), as: UTF8.self)
-            #expect(manifest.ranges(of: ",bulk").count == 7)
-            #expect(manifest.ranges(of: ",absent").count == 14)
+            #expect(manifest.ranges(of: ",bulk").count == 8)
+            #expect(manifest.ranges(of: ",absent").count == 13)
             let zip = try #require(try OneRoster(bare, name: "school.zip"))
             #expect(!zip.rows(.users).contains { $0["familyName"].hasPrefix("Чуж") })
 

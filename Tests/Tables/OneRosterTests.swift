@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Tables
 import Testing
 
@@ -31,6 +32,37 @@ import Testing
         #expect(try await read(["письмо.txt": "x"]) == nil)
     }
 
+    @Test("EX-5: empty cells at a line's end, empty files, old names of columns and a missing manifest are harmless")
+    func untidy() async throws {
+        let files: [String: String] = [
+            "users.csv": "sourcedId,role,givenName,familyName,agents,,\nu1,student,Ян,Лосев,u2,,,,\nu2,parent,Ия,Лосева\n",
+            "demographics.csv": "userSourcedId,birthdate\nu1,2013-05-14\n", "courses.csv": "",
+            "academicSessions.csv": "sourcedId,title\n", "classes.csv": "sourcedId,title,termSourcedIds\nc1,7Б,t1\n",
+        ]
+        let zip: OneRoster = try #require(try await read(files, in: "выгрузка/"))
+        let agents: [[String]] = zip.rows(.users).map { $0.list("agentSourcedIds") }
+        #expect(agents == [["u2"], []])
+        #expect(zip.row("u1", of: .demographics)?["birthDate"] == "2013-05-14")
+        #expect(zip.account.lines.joined().contains("has no manifest.csv"))
+    }
+
+    @Test(
+        "EX-5: an endDate is the first day after, except in the ZIPs that Zvonok 0.5 wrote",
+        arguments: [
+            ("source.systemName,Other\nfile.demographics,absent\n", "2027-05-31"),
+            ("source.systemName,Zvonok\nfile.demographics,bulk\n", "2027-05-31"),
+            ("source.systemName,Zvonok\nfile.demographics,absent\n", "2027-06-01"),
+        ])
+    func lastDay(source: String, last: String) async throws {
+        var files: [String: String] = Self.files
+        files["manifest.csv", default: ""] += source
+        files["demographics.csv"] = "sourcedId,sex\nu1,female\n"
+        files["enrollments.csv"] = "sourcedId,classSourcedId,userSourcedId,role,endDate\ne1,c1,u1,student,2027-06-01\n"
+        let zip: OneRoster = try #require(try await read(files))
+        let row: OneRoster.Row = try #require(zip.rows(.enrollments).first)
+        #expect(zip.lastDay(of: row)?.iso == last)
+    }
+
     @Test(
         "EX-4, EX-5: what cannot be trusted is refused whole, with its file and row",
         arguments: [
@@ -40,7 +72,7 @@ import Testing
             ("users.csv", "u2, u3", "u2,u8", "users.csv, row 2: agentSourcedIds names «u8»"),
             ("users.csv", "\nu2,", "\nu1,", "users.csv, row 3: sourcedId is empty, or an earlier row"),
             ("users.csv", "familyName", "surname", "users.csv has no column familyName"),
-            ("users.csv", "Ольга,", "Ольга,,", "users.csv, row 3: the cells do not match"),
+            ("users.csv", "0-7,", "0-7,,лишнее", "users.csv, row 3: the cells do not match"),
             ("classes.csv", "7Б,A", "7Б,B", "several schools: Первая, Вторая"),
         ])
     func refused(file: String, old: String, new: String, words: String) async throws {

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Tables
 import Web
@@ -31,13 +32,14 @@ struct ExportedTables {
     }
 
     func write(passagesOf year: SchoolYear, to zip: ZipWriter, in tx: borrowing Transaction) throws {
-        try zip.add("cards.csv", cards(in: tx).data)
+        let cards: ExportTable = try cards(in: tx)
+        for file in [cards.csv, try cards.xlsx()] { try zip.add(file.name, file.content) }
         try zip.add("catalogue.csv", catalogue(in: tx).data)
         try loans(to: zip, in: tx)
         try passages(of: year, to: zip, in: tx)
     }
 
-    private func cards(in tx: borrowing Transaction) throws -> CSV {
+    private func cards(in tx: borrowing Transaction) throws -> ExportTable {
         let cards = try Admission.cards(of: school.id, in: tx)
         let holders = try Reader.these(Array(Set(cards.map(\.personID))), at: school.id, in: tx)
         let rows = cards.map { card -> [String] in
@@ -47,7 +49,8 @@ struct ExportedTables {
                 visit.tr(card.kind.english), visit.tr(card.status.english), card.validUntil?.iso ?? "",
             ]
         }
-        return CSV(.spreadsheet, columns: Self.cardColumns, rows: rows.sorted { $0.dropFirst().lexicographicallyPrecedes($1.dropFirst()) })
+        let ordered: [[String]] = rows.sorted { $0.dropFirst().lexicographicallyPrecedes($1.dropFirst()) }
+        return ExportTable("cards", columns: Self.cardColumns, rows: ordered)
     }
 
     private func catalogue(in tx: borrowing Transaction) throws -> CSV {

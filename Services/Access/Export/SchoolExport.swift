@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Lists
 import Postgres
 import Tables
 import Web
@@ -43,6 +44,7 @@ struct SchoolExport: Sendable {
         let lines = [
             "\(school.name): карты, библиотека и проходы на \(today.iso)\n",
             "Таблицы записаны в UTF-8 через точку с запятой. Даты имеют вид ГГГГ-ММ-ДД, время указано по часам школы.",
+            ExportTable.aboutWorkbooks,
             "«Код человека» один и тот же во всех выгрузках школы.\n",
             file(
                 "cards.csv", "карты тех, кто учится или работает в школе, кроме сданных. Храните файл как ключи от школы.",

@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import HTTPTypes
 import Postgres
 import Web
 
@@ -15,6 +16,11 @@ struct DietRoutes {
             try await DietsPage(for: $0, database)
         }
         book.page("/canteen/diets/waiting", .confirmDiets, about: .anySchool) { try await DietsWaitingPage(for: $0, database) }
+        let school: RouteSubject = .school(parameter: "school")
+        book.file("/canteen/schools/{school}/diets.zip", .confirmDiets, about: school, holding: .schoolData) {
+            try await ExportDiets(database: database).answer($0)
+        }
+        book.askAgain(before: .get, "/canteen/schools/{school}/diets.zip")
         book.page("/canteen/children/{child}/diet", .seeDiet, about: child) { try await DietPage(for: $0, database) }
         book.form(
             "/canteen/children/{child}/diet", .setDiet, about: child, inputs: DietForm.inputs,

@@ -36,6 +36,8 @@ struct DietsPage: Page {
     let knownCount: Int
     /// The diet that the nurse has just confirmed.
     let confirmed: Row?
+    /// The address of all of them as a file; nil where there are none.
+    let export: String?
 }
 
 extension DietsPage {
@@ -60,10 +62,10 @@ extension DietsPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (children, diets) = try await database.read { tx -> ([ChildRecord], [UUID: [Diet]]) in
+        let (schoolID, children, diets) = try await database.read { tx -> (UUID, [ChildRecord], [UUID: [Diet]]) in
             guard let school = try Directory.schools(of: visit.viewer, .confirmDiets, in: tx).first else { throw Problem.notFound }
             let children = try Directory.pupils(ofSchool: school.id, in: tx)
-            return (children, try Diet.of(children.map(\.id), on: school.zone.day(of: visit.now), in: tx))
+            return (school.id, children, try Diet.of(children.map(\.id), on: school.zone.day(of: visit.now), in: tx))
         }
         title = visit.tr("Diets and allergies")
         var errors = FieldErrors()
@@ -91,6 +93,7 @@ extension DietsPage {
         known = rows.filter { $0.confirmation == nil }
         (hasWaiting, hasKnown, isEmpty) = (!waiting.isEmpty, !known.isEmpty, rows.isEmpty)
         (waitingCount, knownCount) = (waiting.count, known.count)
+        export = rows.isEmpty ? nil : Routes.address("/canteen/schools/{school}/diets.zip", schoolID)
         confirmed = known.first { $0.id == visit.query(Self.confirmedID) }
     }
 }

@@ -2,14 +2,15 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Tables
 import Web
 
 /// A school's menus, prices, rations and categories of free meals as a ZIP of CSV, for its head (EX-3).
 ///
-/// It names no child, since the head may not read purchases, diets, bans or documents. Menus and prices have the
-/// columns that their imports expect.
+/// Of single children it has only their documents of free meals: the head may not read purchases, diets or bans.
+/// Menus and prices have the columns that their imports expect.
 struct ExportCanteen {
     let database: Database
 
@@ -17,8 +18,10 @@ struct ExportCanteen {
         let school = try visit.uuid("school")
         let name = "canteen-\(visit.today.iso)"
         let files = try await database.read { tx -> [(name: String, content: Data)] in
-            try [
-                ("README.txt", Data(Self.readme.utf8)), ("menus.csv", Self.menus(of: school, in: tx).data),
+            let documents: ExportTable = try Self.documents(of: school, in: tx)
+            return try [
+                ("README.txt", Data(Self.readme(documents.entry).utf8)), documents.csv, documents.xlsx(),
+                ("menus.csv", Self.menus(of: school, in: tx).data),
                 ("prices.csv", Self.prices(of: school, in: tx).data), ("categories.csv", Self.categories(of: school, visit, in: tx).data),
                 ("rations.csv", Self.rations(of: school, in: tx).data),
             ]
@@ -81,6 +84,19 @@ struct ExportCanteen {
         return table
     }
 
+    private static func documents(of school: UUID, in tx: borrowing Transaction) throws -> ExportTable {
+        let columns: [ExportTable.Column] = [
+            .text("Категория", "c.title"), .text("Документ", "e.document_kind"), .text("Номер", "e.document_number"),
+            .day("С", "e.valid_from"), .day("По", "e.valid_until"), .flag("Прекращена досрочно", "e.is_stopped"),
+        ]
+        let source: SQL = """
+            meal_category c join meal_entitlement e on e.category_id = c.id
+            where c.school_id = \(school) and not e.ended order by e.valid_from, e.id
+            """
+        let about: String = "документы детей на льготное питание, действующие и прежние."
+        return try ExportTable("free-meals", about: about, of: "e.person_id", columns, from: source, in: tx)
+    }
+
     private static func rations(of school: UUID, in tx: borrowing Transaction) throws -> CSV {
         let chosen = try tx.rows(
             "select class_id, ration, shift from class_ration where school_id = \(school)", as: UUID.self, String.self, String.self)
@@ -105,7 +121,8 @@ struct ExportCanteen {
         "federal": "федеральный", "regional": "региональный", "municipal": "муниципальный",
     ]
 
-    private static let readme = """
+    private static func readme(_ documents: String) -> String {
+        """
         Столовая школы. Таблицы в UTF-8, разделитель «;», цены в рублях.
 
         menus.csv: все опубликованные меню, строка на блюдо.
@@ -116,9 +133,11 @@ struct ExportCanteen {
           Категория, Основание, С класса, По класс, Приёмы пищи, Бюджет, Последний день, Детей сегодня, Ставка с (первый день), Ставка за день.
         rations.csv: рационы, выбранные для классов и для категорий. Остальные едят рацион, названный по их классу.
           Класс, Категория или дотация, Рацион, Смена.
-
-        Сведений об отдельных детях здесь нет: ни покупок, ни диет, ни запретов, ни документов на льготу.
+        \(documents)
+        \(ExportTable.aboutWorkbooks)
+        Покупок, диет и запретов здесь нет. Диеты и аллергии выгружает медсестра со своей страницы.
         Табели питания скачивают в разделе «Месяц питания», счета и проводки выгружает бухгалтер.
 
         """
+    }
 }

@@ -4,7 +4,9 @@ struct PhoneNumber: Equatable, Sendable {
 
     /// Reads a number as people write it: «8 (916) 123-45-67», «+7 916 1234567», «9161234567», or another country's
     /// beginning with «+». Nil when it cannot be one.
-    init?(_ typed: String) {
+    init?(_ written: String) {
+        // In CSV, ours too, an apostrophe keeps a spreadsheet from taking the plus for a formula.
+        let typed: String = written.hasPrefix("'+") ? String(written.dropFirst()) : written
         var digits = ""
         for (index, character) in typed.trimmed.enumerated() {
             if let digit = character.wholeNumberValue, character.isASCII { digits.append(String(digit)); continue }

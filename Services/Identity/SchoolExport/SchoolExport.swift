@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Lists
 import Paper
 import Postgres
 import Spreadsheet
@@ -29,15 +30,23 @@ struct SchoolExport: Sendable {
     func files(in tx: borrowing Transaction) throws -> [(String, Data)] {
         let classes = try ListedClass.of(school, in: tx).map { [$0.name.compact] }
         let book = try BookEntry.all(of: school, in: tx).map { $0.cells(visit).map(Self.text) }
-        let tables: [(String, CSV)] = [
-            ("classes.csv", CSV(.spreadsheet, columns: ["class"], rows: classes)), ("pupils.csv", try pupils(in: tx)),
-            ("guardians.csv", try guardians(in: tx)), ("staff.csv", try staff(in: tx)), ("orders.csv", try orders(in: tx)),
-            ("alphabetical-book.csv", CSV(.spreadsheet, columns: BookEntry.titles(visit), rows: book)),
+        let records: SchoolRecords = SchoolRecords(school: school, zone: try Directory.zone(of: school, in: tx))
+        let owners: ExportTable = try records.owners(in: tx)
+        let papers: [ExportTable] = try records.papers(in: tx)
+        let withNumbers: [ExportTable] = try [
+            pupils(in: tx), guardians(ofLeavers: false, in: tx), guardians(ofLeavers: true, in: tx), staff(in: tx), owners,
         ]
-        return [("README.txt", Data(Self.readme.utf8))] + tables.map { ($0.0, $0.1.data) }
+        let others: [ExportTable] = [
+            ExportTable("classes", columns: ["class"], rows: classes), try orders(in: tx),
+            ExportTable("alphabetical-book", columns: BookEntry.titles(visit), rows: book),
+        ]
+        let readme: String = Self.readme(entries: ([owners] + papers).map(\.entry).joined())
+        let files: [(name: String, content: Data)] =
+            try (withNumbers + others + papers).map(\.csv) + withNumbers.map { try $0.xlsx() }
+        return [("README.txt", Data(readme.utf8))] + files.map { ($0.name, $0.content) }
     }
 
-    private func pupils(in tx: borrowing Transaction) throws -> CSV {
+    private func pupils(in tx: borrowing Transaction) throws -> ExportTable {
         let rows = try tx.records(
             """
             select k.grade, k.letter, p.roster_number, p.surname, p.given_name, p.patronymic, p.gender, p.birth_on
@@ -47,32 +56,35 @@ struct SchoolExport: Sendable {
         ) { row in
             try [row.className().compact, Self.number(row["roster_number"])] + Self.person(row) + [Self.text(day: row["birth_on"])]
         }
-        return CSV(.spreadsheet, columns: ["class", "pupil_number"] + Self.personColumns + ["birth_date"], rows: rows)
+        return ExportTable("pupils", columns: ["class", "pupil_number"] + Self.personColumns + ["birth_date"], rows: rows)
     }
 
-    private func guardians(in tx: borrowing Transaction) throws -> CSV {
+    private func guardians(ofLeavers: Bool, in tx: borrowing Transaction) throws -> ExportTable {
         let rows = try tx.records(
             """
             select c.roster_number as pupil_number, concat_ws(' ', c.surname, c.given_name, c.patronymic) as pupil_name, k.grade, k.letter,
                 \(ListNumbers.number(at: [school])) as roster_number,
                 g.relation, p.surname, p.given_name, p.patronymic, p.gender, \(RosterContact.listed) as roster_line
-            from pupil u join person c on c.id = u.person_id join class k on k.id = u.class_id
+            from pupil u join person c on c.id = u.person_id
+                left join class k on k.id = coalesce(
+                    u.class_id, (select class_id from past_class where person_id = c.id order by until_on desc limit 1))
                 join guardianship g on g.child_id = c.id join person p on p.id = g.guardian_id
-            where u.school_id = \(school) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
+            where u.school_id = \(school) and u.ended = \(ofLeavers) and not c.ended and not g.ended and not p.ended
+                and (u.ended or u.class_id is not null) and g.source <> 'family'
                 and coalesce(g.until_on >= \(visit.today), true)
             order by k.grade, k.letter, \(SQL.nameOrder(of: "c")), c.id,
                 g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
-            let child: [String] = try [Self.number(row["pupil_number"]), row["pupil_name"], row.className().compact]
+            let child: [String] = try [Self.number(row["pupil_number"]), row["pupil_name"], row.optionalClassName()?.compact ?? ""]
             let own: [String] = try [Self.number(row["roster_number"]), row["relation", as: String?.self] ?? ""]
             return try child + own + Self.person(row) + Self.contact(row["roster_line"])
         }
         let columns = ["pupil_number", "pupil_name", "class", "guardian_number", "relation"] + Self.personColumns + ["phone", "email"]
-        return CSV(.spreadsheet, columns: columns, rows: rows)
+        return ExportTable(ofLeavers ? "leavers-guardians" : "guardians", columns: columns, rows: rows)
     }
 
-    private func staff(in tx: borrowing Transaction) throws -> CSV {
+    private func staff(in tx: borrowing Transaction) throws -> ExportTable {
         let rows = try tx.records(
             """
             select \(ListNumbers.number(at: [school])) as roster_number,
@@ -88,10 +100,10 @@ struct SchoolExport: Sendable {
             return try number + Self.person(row) + work.map { $0 ?? "" } + Self.contact(row["roster_line"])
         }
         let columns = ["staff_number"] + Self.personColumns + ["role", "class", "subject", "room", "phone", "email"]
-        return CSV(.spreadsheet, columns: columns, rows: rows)
+        return ExportTable("staff", columns: columns, rows: rows)
     }
 
-    private func orders(in tx: borrowing Transaction) throws -> CSV {
+    private func orders(in tx: borrowing Transaction) throws -> ExportTable {
         let columns = [
             visit.tr("Number of the order"), visit.tr("Date of the order"), visit.tr("Kind of order"), visit.tr("Takes effect on"),
             visit.tr("Personal file"), visit.tr("Pupil"), visit.tr("Born"), visit.tr("From the class"), visit.tr("Into the class"),
@@ -108,7 +120,7 @@ struct SchoolExport: Sendable {
             ]
             return cells.map { $0 ?? "" }
         }
-        return CSV(.spreadsheet, columns: columns, rows: rows)
+        return ExportTable("orders", columns: columns, rows: rows)
     }
 
     private static let personColumns = ["surname", "given_name", "patronymic", "gender"]
@@ -137,7 +149,8 @@ struct SchoolExport: Sendable {
         }
     }
 
-    private static let readme = """
+    private static func readme(entries: String) -> String {
+        """
         Люди школы, приказы и алфавитная книга. Файлы CSV в UTF-8, разделитель — точка с запятой.
 
         classes.csv: class — класс.
@@ -145,14 +158,19 @@ struct SchoolExport: Sendable {
           gender — пол, birth_date — дата рождения.
         guardians.csv: родители, по строке на ребёнка. pupil_number, pupil_name, class — ребёнок; guardian_number — номер в списках,
           relation — кем приходится; ФИО и пол; phone, email — телефон и почта.
+        leavers-guardians.csv: родители выбывших и выпускников, с теми же столбцами; class — последний класс.
         staff.csv: сотрудники, по строке на роль. staff_number — номер в списках; ФИО и пол; role — роль, class — её класс,
           subject — предмет, room — кабинет; phone, email — телефон и почта.
         orders.csv: все строки приказов, в том числе отменённые и ждущие номера.
         alphabetical-book.csv: алфавитная книга, вместе с выбывшими.
-
-        Первые четыре файла читает страница «Загрузить списки», алфавитную книгу — «Загрузить старые номера и адреса».
+        \(entries)
+        \(ExportTable.aboutWorkbooks)
+        Файлы classes, pupils, guardians и staff читает страница «Загрузить списки», алфавитную книгу — «Загрузить старые
+        номера и адреса». «Код человека» один и тот же во всех выгрузках школы.
+        Счёт, родителей, согласия и договоры ученика, который перешёл в другую школу этой же системы, выгружает новая школа.
         Номер пуст у тех, кому школа его не давала. Телефоны и почта — только из списков школы: то, что люди вписали сами, не выгружается.
         Логинов, паролей, СНИЛС и ПИН-кодов здесь нет. В файлах персональные данные: храните их так же, как личные дела.
 
         """
+    }
 }

@@ -34,6 +34,12 @@ struct ExportPage: Page {
         let files: [Link]
     }
 
+    /// Something that no export has.
+    struct Omitted: Encodable, Sendable {
+        let what: String
+        let why: String
+    }
+
     static let template = "exchange/export"
 
     let title: String
@@ -50,6 +56,7 @@ struct ExportPage: Page {
     let ready: Ready?
     /// Links to the exports of the other services.
     let parts: [Link]
+    let omitted: [Omitted]
 
     /// Returns the exportable school years, latest first: the current one, and past ones with terms or results.
     static func years(of school: UUID, today: Day, in tx: borrowing Transaction) throws -> [Int] {
@@ -86,6 +93,7 @@ struct ExportPage: Page {
         hasFailed = export?.hasFailed ?? false
         ready = export.flatMap { Self.ready($0, visit) }
         parts = Self.parts(of: record, year: export?.year, visit)
+        omitted = ExportInventory.omissions.map { $0.words(visit) }.map { Omitted(what: $0.what, why: $0.why) }
     }
 
     private static func title(of year: Int) -> String { "\(year)/\(String("\(year + 1)".suffix(2)))" }
@@ -99,11 +107,11 @@ struct ExportPage: Page {
             export.withMarks
             ? (
                 visit.tr("For another system: people, classes, groups and marks."),
-                visit.tr("For Excel: marks, results of periods, absence, topics and homework, timetable, calendar.")
+                visit.tr("For Excel: marks, results, debts, absence, lessons and plans, timetable, portfolios, contracts.")
             )
             : (
                 visit.tr("For another system: people, classes and groups."),
-                visit.tr("For Excel: absence, topics and homework, timetable, calendar.")
+                visit.tr("For Excel: absence, lessons and plans, timetable, portfolios, contracts.")
             )
         let counts = visit.tr("People: %@, gradebooks: %@", summary.people, summary.groups)
         return Ready(
@@ -125,12 +133,14 @@ struct ExportPage: Page {
     private static func parts(of school: SchoolRecord, year: Int?, _ visit: Visit) -> [Link] {
         var parts = [
             Link(
-                title: visit.tr("People and orders"), detail: visit.tr("Pupils, parents and staff with their contacts; orders."),
+                title: visit.tr("People and orders"),
+                detail: visit.tr("Pupils, parents and staff, leavers too; owners of accounts, orders, consents, contracts."),
                 address: Routes.address("/identity/schools/{school}/export.zip", school.id))
         ]
         if school.has(module: "canteen") {
             let address = Routes.address("/canteen/schools/{school}/export.zip", school.id)
-            parts.append(Link(title: visit.tr("Meals"), detail: visit.tr("Menus, prices, categories and rations."), address: address))
+            let detail: String = visit.tr("Menus, prices, rations, and children's documents of free meals.")
+            parts.append(Link(title: visit.tr("Meals"), detail: detail, address: address))
         }
         if ["entrance", "canteen", "library"].contains(where: { school.has(module: $0) }) {
             let address = Routes.address("/access/schools/{school}/export.zip", school.id, query: ["year": year])

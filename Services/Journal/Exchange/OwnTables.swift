@@ -3,11 +3,12 @@ import Events
 import Foundation
 import JournalCore
 import Kernel
+import Lists
 import Postgres
 import Tables
 
 /// Writes the data that OneRoster has no file for as human-readable CSV (EX-6).
-/// The archive's tables come first, then lessons, timetable and calendar.
+/// The archive's tables come first, then lessons, timetable and calendar, then ``YearRecords``.
 struct OwnTables {
     private struct OwnTable {
         let name: String
@@ -30,15 +31,18 @@ struct OwnTables {
         for table in own {
             try zip.add(table.name, CSV(.spreadsheet, columns: table.columns, rows: try tx.rows(table.rows, as: [String].self)).data)
         }
-        let files = archived.map { ($0.fileName, $0.about, $0.columns) } + own.map { ($0.name, $0.about, $0.columns) }
+        let records: [ExportTable] = try YearRecords(year: year).tables(withMarks: withMarks, in: tx)
+        for file in records.map(\.csv) { try zip.add(file.name, file.content) }
+        var files = archived.map { ($0.fileName, $0.about, $0.columns) } + own.map { ($0.name, $0.about, $0.columns) }
+        files += records.map { ("\($0.name).csv", $0.about, $0.columns) }
         let lines =
             [
                 "\(year.school.name): \(year.year)/\(year.year + 1) учебный год, выгрузка от \(year.today.iso).", "",
                 "Здесь то, для чего нет места в OneRoster. Люди и группы лежат в отдельном архиве OneRoster;",
-                "идентификатор ученика в этих таблицах — его sourcedId в users.csv.",
+                "идентификатор ученика (код человека) в этих таблицах — его sourcedId в users.csv.",
                 "Таблицы: CSV в UTF-8, разделитель — точка с запятой, даты вида 2026-09-01, дни недели от 1 (понедельник) до 7.",
                 "Замечаний, записок родителей и сообщений в выгрузке нет.",
-                "Планы уроков, портфолио, тесты, замены и приложенные файлы в неё тоже не входят.",
+                "Что ещё в неё не входит и почему, сказано на странице «Выгрузка данных».",
             ] + files.flatMap { ["", "\($0.0) — \($0.1)", "Столбцы: \($0.2.joined(separator: "; "))."] }
         try zip.add("README.txt", Data(("\u{feff}" + lines.joined(separator: "\r\n") + "\r\n").utf8))
         progress(1)
@@ -50,7 +54,7 @@ struct OwnTables {
 
     private static func text(_ day: SQL) -> SQL { "coalesce(to_char(\(day), 'YYYY-MM-DD'), '')" }
 
-    private static func names(_ people: SQL) -> SQL {
+    static func names(_ people: SQL) -> SQL {
         """
         coalesce((select string_agg(n.listed, ', ' order by \(SQL.nameOrder(text: "n.listed")))
             from \(Directory.names) n where n.person_id = any(\(people))), '')
@@ -58,10 +62,10 @@ struct OwnTables {
     }
 
     /// The titles of the classes of group `g`.
-    private static let classes: SQL = """
+    static let classes: SQL = """
         coalesce((select string_agg(c.title, ', ' order by c.title) from study_group c where c.id = any(g.class_ids)), '')
         """
-    private static let group: SQL = "case when g.kind = 'wholeClass' then '' else g.title end"
+    static let group: SQL = "case when g.kind = 'wholeClass' then '' else g.title end"
 
     private var lessons: OwnTable {
         OwnTable(

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Tables
 import Web
@@ -22,8 +23,11 @@ struct ExportBooks {
         // One snapshot, so that balances and entries agree. Not a read, which would remember every answer.
         let zip = try await database.transaction(.repeatableRead) { tx -> ZipWriter in
             let zip = try ZipWriter()
-            _ = try zip.add("README.txt", Data(Self.readme(year, visit.today).utf8))
-            try Books(school: school, year: year, zone: Directory.zone(of: school, in: tx), zip: zip).write(in: tx)
+            let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+            let owed: [ExportTable] = try Obligations(school: school, zone: zone).tables(in: tx)
+            try zip.add("README.txt", Data(Self.readme(year, visit.today, owed.map(\.entry).joined()).utf8))
+            try Books(school: school, year: year, zone: zone, zip: zip).write(in: tx)
+            for file in owed.map(\.csv) { try zip.add(file.name, file.content) }
             return zip
         }
         let bytes = try await zip.finish()
@@ -40,11 +44,7 @@ struct ExportBooks {
         private var end: Date { zone.start(of: year.next.first) }
 
         func write(in tx: borrowing Transaction) throws {
-            var accounts = CSV(
-                .spreadsheet,
-                columns: [
-                    "Лицевой счёт", "ИДН", "Класс", "Состояние", "На начало года", "На конец года", "Остаток сегодня", "Дневной лимит",
-                ])
+            var accounts: [[String]] = []
             var entries = CSV(
                 .spreadsheet,
                 columns: [
@@ -54,11 +54,14 @@ struct ExportBooks {
             let ids = try tx.rows("select id from meals_account where school_id = \(school) order by number", as: UUID.self)
             for first in stride(from: 0, to: ids.count, by: ExportBooks.accountsAtOnce) {
                 let some = Array(ids.dropFirst(first).prefix(ExportBooks.accountsAtOnce))
-                for row in try self.accounts(some, in: tx) { accounts.add(row) }
+                accounts += try self.accounts(some, in: tx)
                 for row in try self.entries(some, in: tx) { entries.add(row) }
                 try zip.append(entries.take(), to: file)
             }
-            _ = try zip.add("accounts.csv", accounts.data)
+            let sums: [String] = ["На начало года", "На конец года", "Остаток сегодня", "Дневной лимит"]
+            let titles: [String] = ["Лицевой счёт", "ИДН", "Класс", "Состояние"] + sums + [ExportTable.personCode]
+            let table: ExportTable = ExportTable("accounts", columns: titles, rows: accounts)
+            for form in [table.csv, try table.xlsx(sums: Set(sums))] { try zip.add(form.name, form.content) }
             _ = try zip.add("subsidies.csv", subsidies(in: tx).data)
             try writeCash(in: tx)
         }
@@ -91,7 +94,7 @@ struct ExportBooks {
         private func accounts(_ ids: [UUID], in tx: borrowing Transaction) throws -> [[String]] {
             try tx.records(
                 """
-                select m.number, m.pupil_code, m.is_open, m.balance, m.daily_limit,
+                select m.number, m.pupil_code, m.person_id, m.is_open, m.balance, m.daily_limit,
                     case when m.is_staff then 'сотрудник'
                         else coalesce(p.grade::text || p.letter, '') end as class_name,
                     m.balance - since.of_start as opening, m.balance - since.of_end as closing
@@ -106,7 +109,8 @@ struct ExportBooks {
                 let sums: [Money?] = try [row["opening"], row["closing"], row["balance"], row["daily_limit"]]
                 let state = try row["is_open", as: Bool.self] ? "открыт" : "закрыт"
                 let named: [String] = try [row["number"], row["pupil_code"], row["class_name"], state]
-                return named + sums.map { $0.map(ExportBooks.cell) ?? "" }
+                let owner: UUID = try row["person_id"]
+                return named + sums.map { $0.map(ExportBooks.cell) ?? "" } + [owner.text]
             }
         }
 
@@ -165,14 +169,16 @@ struct ExportBooks {
         "schoolDay": "каждый учебный день", "month": "каждый месяц", "once": "один раз",
     ]
 
-    private static func readme(_ year: SchoolYear, _ today: Day) -> String {
+    private static func readme(_ year: SchoolYear, _ today: Day, _ obligations: String) -> String {
         """
         Лицевые счета и проводки за \(year.title) учебный год: с \(year.first.iso) по \((year.next.first - 1).iso). Выгружено \(today.iso).
-        Таблицы в UTF-8, разделитель «;», суммы в рублях, время школьное. Имён здесь нет.
+        Таблицы в UTF-8, разделитель «;», суммы в рублях, время школьное.
+        Имён здесь нет. Владельцы счетов названы в account-owners.csv из выгрузки директора «Люди и приказы».
+        \(ExportTable.aboutWorkbooks)
 
         accounts.csv: счета нынешних и выбывших учеников и сотрудников школы. Счёт переведённого ученика выгружает его новая школа.
           Лицевой счёт, ИДН (код ученика), Класс (на день выгрузки; или «сотрудник»), Состояние, остатки На начало года и На конец года
-          (для текущего года: на день выгрузки), Остаток сегодня, Дневной лимит.
+          (для текущего года: на день выгрузки), Остаток сегодня, Дневной лимит, Код человека.
         subsidies.csv: дотации этих счетов.
           Лицевой счёт, Дотация (номер справки), Назначение, Кем выдана справка, срок С и По, как Начисляется, Сумма начисления, Остаток сегодня.
         entries.csv: проводки года.
@@ -181,7 +187,7 @@ struct ExportBooks {
           Остаток на начало года и проводки без дотации дают остаток на конец года.
         cash.csv: продажи за наличные. Эти деньги поставщик получил на кассе столовой, через счета они не проходят.
           Продажа (её номер), День продажи, Месяц учёта, Операция, Что, Сумма (отмена с минусом).
-
+        \(obligations)
         Питание, оплаченное бюджетом, через счета не проходит: оно в отчётах раздела «Месяц питания». Денег сертификатов здесь тоже нет.
 
         """

@@ -231,7 +231,7 @@ private struct ChangingCanteen: Sendable {
 
             let zip = try #require(Archive(try await director.bytes(path + "/export.zip")))
             let texts = try zip.names.map { String(decoding: try zip.content(of: $0) ?? Data(), as: UTF8.self) }.joined()
-            #expect(zip.names.count == 5 && texts.contains("Булочка;Выпечка;\"32,50\""))
+            #expect(zip.names.count == 7 && texts.contains("Булочка;Выпечка;\"32,50\""))
             #expect(texts.contains("Начальная школа;по классу;1;4;обед"))
             #expect(!texts.contains("Диета") && !texts.contains("44F2EUE"))
         }

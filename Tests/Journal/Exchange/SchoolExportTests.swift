@@ -30,6 +30,11 @@ import Testing
             let form = ["topic": "Листья", "homework": "§ 13", "cell-\(school.masha.text)": "5", "cell-\(school.egor.text)": "н"]
             #expect(try await teacher.post(school.lesson, form).status == .seeOther)
             try await school.database.execute("update lesson set tenths = 15")
+            try await school.database.execute(
+                """
+                insert into owed_mark (lesson_id, person_id, place, due_on, noted_by_name, noted_at)
+                select id, \(school.egor), 1, '2026-11-27', 'Ветрова', now() from lesson
+                """)
             #expect(try await teacher.post(page, ["year": "2026", "marks": "yes"]).status == .notFound)
             #expect(try await head.post(page, ["year": "2031", "marks": "yes"]).status == .unprocessableContent)
             for _ in 1...2 { #expect(try await head.post(page, ["year": "2026", "marks": "yes"]).location == page) }
@@ -49,7 +54,13 @@ import Testing
             let users = try text("users.csv", in: roster)
             #expect(users.contains(school.mother.text) && !users.contains(school.otherMother.text))
             #expect(try text("lessons.csv", in: tables).contains("7Б;;Биология;2026-11-20;3;Листья;§ 13"))
-            #expect(ready.contains("Планы уроков, портфолио"))
+            #expect(ready.contains("Что не выгружается и почему") && ready.contains("Очереди, уведомления, счётчики"))
+            #expect(try text("classes.csv", in: roster).contains(/,7Б,07,[0-9a-f-]+,,homeroom,/))
+            #expect(try text("academicSessions.csv", in: roster).contains("2026-11-02,2026-12-29"))
+            #expect(try text("demographics.csv", in: roster).contains(school.masha.text))
+            let owed: String = try text("owed-marks.csv", in: tables)
+            #expect(owed.contains(/Агапов Егор[^;]*;7Б;;Биология;2026-11-20;3;[^;]*;2026-11-27;Ветрова;/))
+            #expect(try text("README.txt", in: tables).contains("study-contracts.csv"))
             #expect(try text("marks.csv", in: tables).contains(#";5;"1,5";да;"#))
             #expect(try text("absences.csv", in: tables).contains("Агапов Егор"))
             #expect(try text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12"))
@@ -71,6 +82,7 @@ import Testing
             _ = try await head.post(page, ["year": "2026", "marks": "no"])
             #expect(try await round.round(at: School.noon) == 1)
             #expect(Archive(try await head.bytes(page + "/tables.zip"))?.contains("marks.csv") == false)
+            #expect(Archive(try await head.bytes(page + "/tables.zip"))?.contains("debts.csv") == false)
         }
     }
 

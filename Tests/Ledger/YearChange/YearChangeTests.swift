@@ -302,6 +302,8 @@ private struct ChangingSchool: Sendable {
             let accounts = String(decoding: try zip.content(of: "accounts.csv") ?? Data(), as: UTF8.self)
             let entries = String(decoding: try zip.content(of: "entries.csv") ?? Data(), as: UTF8.self)
             #expect(accounts.contains("0270000002;I44F2EUE2;;открыт;\"0,00\";\"200,00\";\"200,00\";"))
+            #expect(accounts.contains(";\(school.egor.text)\r\n") && zip.contains("accounts.xlsx"))
+            #expect(zip.contains("subscriptions.csv") && zip.contains("supplier-payments.csv"))
             #expect(entries.contains("выплата;;;РКО-1;\"-300,00\";\"0,00\"") && entries.split(whereSeparator: \.isNewline).count == 7)
             #expect(try await school.said().filter { $0 == RecordExport.name }.count == 1)
             #expect(try await accountant.get("/ledger/export").body.contains("export.zip?year=2026"))
