@@ -87,7 +87,8 @@ struct ExportInventory: Sendable {
             .personal: "remark comment absence_note homework_done navigator_child convenient_address programme_rating",
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
-            waiting_line timetable_file control_work_request study_application course_sign_up year_change new_class
+            waiting_line timetable_file control_work_request study_application course_sign_up
+            club_answer year_change new_class
             """,
             .teaching: """
             quiz quiz_question assigned_quiz assigned_quiz_pupil quiz_attempt quiz_answer quiz_extra_attempt quiz_mark

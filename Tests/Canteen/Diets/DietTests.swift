@@ -53,6 +53,11 @@ import Web
             #expect(back.hasPrefix("/canteen/diets?"))
             #expect(try await nurse.get(back).body.contains(/role="status">Подтверждено: .*аллергия: орехи/))
             #expect(try await mother.get(path).body.contains("подтвердила медсестра"))
+            let file: String = "/canteen/schools/\(canteen.school.text)/diets.zip"
+            #expect(waiting.body.contains(file))
+            let exported: Data = try #require(try Archive(try await nurse.bytes(file))?.content(of: "diets.csv"))
+            #expect(String(decoding: exported, as: UTF8.self).contains(";аллергия;орехи <и мёд>;;"))
+            #expect(try await mother.get(file).status == .notFound)
 
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")

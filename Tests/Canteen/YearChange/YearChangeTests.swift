@@ -229,7 +229,12 @@ private struct ChangingCanteen: Sendable {
             #expect(try await reader.get(sheet + "2026-11").status == .ok)
             #expect(try await director.get(sheet + "2026-10").status == .ok)
 
+            let poor: MealCategory = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
+            try await canteen.give(poor, to: canteen.masha, from: canteen.today, until: nil)
+            #expect(try await director.get(path + "/diets.zip").status == .notFound)
             let zip = try #require(Archive(try await director.bytes(path + "/export.zip")))
+            let documents: String = String(decoding: try zip.content(of: "free-meals.csv") ?? Data(), as: UTF8.self)
+            #expect(documents.contains(";Малоимущие;") && documents.contains(canteen.masha.text))
             let texts = try zip.names.map { String(decoding: try zip.content(of: $0) ?? Data(), as: UTF8.self) }.joined()
             #expect(zip.names.count == 7 && texts.contains("Булочка;Выпечка;\"32,50\""))
             #expect(texts.contains("Начальная школа;по классу;1;4;обед"))

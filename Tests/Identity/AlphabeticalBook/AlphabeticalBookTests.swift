@@ -84,6 +84,21 @@ import Testing
             #expect(report.badLines.isEmpty && [report.pupils, report.guardians, report.staff].allSatisfy { $0.added == 0 })
             #expect(report.pupils.unchanged == 4 && report.guardians.unchanged + report.guardians.changed == 4)
 
+            func text(_ name: String, in zip: Archive) throws -> String {
+                String(decoding: try #require(try zip.content(of: name)), as: UTF8.self)
+            }
+            let workbook: Data = try #require(try zip.content(of: "guardians.xlsx"))
+            #expect(try Roster(try TableFile(workbook, name: "guardians.xlsx"), as: [.guardians]).guardians.count == 4)
+            #expect(PhoneNumber("'+375291234567")?.text == "+375291234567", "as our CSV writes a foreign number")
+            let accounts: [String] = try await school.database.rows(
+                """
+                select u.account_number || ';' || u.pupil_code from pupil u join person p on p.id = u.person_id
+                where p.surname = 'Лосев'
+                """, as: String.self)
+            let account: String = try #require(accounts.first)
+            #expect(try text("account-owners.csv", in: zip).contains("\(account);Лосев Фёдор Ильич;7Б;ученик;"))
+            #expect(try !text("leavers-guardians.csv", in: zip).contains("Лосева"))
+
             let taken = RecordExport(
                 exportID: .v7(), schoolID: office.id, takenBy: try await school.id("S9"), service: "journal", fileName: "oneroster.zip",
                 at: Date())
@@ -92,6 +107,21 @@ import Testing
                 $0.action == .schoolExported
             }
             #expect(log.map { $0.detail["file"] } == ["oneroster.zip", "identity-\(office.today.iso).zip"])
+
+            try await school.database.execute(
+                """
+                with gone as (
+                    update pupil set ended = true where person_id in (select id from person where surname = 'Лосев')
+                    returning person_id)
+                insert into contract (id, child_id, guardian_id, signed_on, entered_by, entered_at)
+                select gen_random_uuid(), g.child_id, g.guardian_id, '2026-09-02', g.guardian_id, now()
+                from gone join guardianship g on g.child_id = gone.person_id
+                """)
+            let later: Archive = try #require(Archive(try await head.bytes(address)))
+            #expect(try text("account-owners.csv", in: later).contains("\(account);Лосев Фёдор Ильич;;выбывший ученик;"))
+            #expect(try text("leavers-guardians.csv", in: later).contains("8 916 000-00-07"))
+            #expect(try !text("guardians.csv", in: later).contains("Лосева"))
+            #expect(try text("contracts.csv", in: later).contains(";Лосева Анна Петровна;2026-09-02;"))
         }
     }
 }

@@ -46,7 +46,7 @@ import Testing
         let content = try await Self.zip()
         let zip = try #require(try OneRoster(content, name: "school.zip"))
         let roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
-        #expect(roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" } == ["Z1 8В", "Z2 6А", "Z3 5"])
+        #expect(roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" } == ["Z1 8В", "Z2 6А", "Z3 5", "Z4 5"])
         #expect(roster.guardians.map(\.content.person.number) == ["a1", "a2"])
         let children: [GuardianLine.Child] = [.line(2), .line(3)]
         #expect(roster.guardians.map(\.content.child) == children)
@@ -56,13 +56,46 @@ import Testing
             roster.staff.map { "\($0.content.role.rawValue) \($0.content.className?.compact ?? "")" } == [
                 "subjectTeacher ", "classTeacher 8В",
             ])
-        #expect(roster.described(roster.bad).map(\.subject) == ["Kim Lee", "Зуев Лев", "Зуева Ада"])
-        for (line, cause) in Swift.zip(roster.bad, ["sex", "class", "date of birth"]) { #expect(line.reason.contains(cause)) }
+        #expect(roster.described(roster.bad).map(\.subject) == ["Зуев Лев", "Зуева Ада"])
+        for (line, cause) in Swift.zip(roster.bad, ["«KG»", "date of birth"]) { #expect(line.reason.contains(cause)) }
         let said = roster.tables.flatMap(\.account.lines).joined(separator: "\n")
-        for words in ["«relative»", "«administrator»", "вечером", "results.csv", "grade 5", "titles of his groups"] {
+        for words in ["«relative»", "«administrator»", "вечером", "results.csv", "grade 5", "titles of his groups", "Kim Lee"] {
             #expect(said.contains(words), "\(words)")
         }
         #expect(!said.contains("тайна123"))
+    }
+
+    @Test("EX-5: who is disabled gets no post and no child, and a role is over on its endDate")
+    func endedAndDisabled() async throws {
+        let files: [String: String] = [
+            "manifest.csv": "propertyName,value\noneroster.version,1.2\n",
+            "users.csv": """
+            sourcedId,enabledUser,givenName,familyName,middleName,agentSourcedIds
+            p1,false,Ян,Лосев,Ильич,a1
+            a1,FALSE,Инна,Лосева,Марковна,
+            t1,false,Вера,Уволина,Ильинична,
+            t2,true,Анна,Ушедшая,Ильинична,
+            t3,true,Нина,Работова,Ильинична,
+            """,
+            "roles.csv": """
+            sourcedId,userSourcedId,role,endDate
+            1,p1,student,
+            2,a1,parent,
+            3,t1,teacher,
+            4,t2,teacher,2026-11-20
+            5,t3,teacher,2026-11-21
+            """,
+            "classes.csv": "sourcedId,title,grades\nc,Algebra,07\n", "demographics.csv": "sourcedId,birthDate\np1,2013-05-14\n",
+            "enrollments.csv": "sourcedId,classSourcedId,userSourcedId,role\n1,c,p1,student\n",
+        ]
+        let content: Data = try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) })
+        let zip: OneRoster = try #require(try OneRoster(content, name: "school.zip"))
+        let roster: Roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
+        #expect(roster.staff.map(\.content.person.number) == ["t3"])
+        #expect(roster.guardians.isEmpty && roster.bad.isEmpty)
+        #expect(roster.pupils.map(\.content.className.compact) == ["7"])
+        let said: String = roster.tables.flatMap(\.account.lines).joined(separator: "\n")
+        #expect(said.ranges(of: "enabledUser=false").count == 3)
     }
 
     @Test("EX-3: the lists' page shows a ZIP first, loads it once, and leads on to the groups", .database(School.migrations))
@@ -86,12 +119,12 @@ import Testing
             #expect(try await curator.get(preview + "/columns").status == .notFound)
             #expect(try await curator.get(preview + "/refused").status == .ok)
             #expect(try await curator.post(preview).status == .seeOther)
-            #expect(try await count() == [6])
+            #expect(try await count() == [7])
             #expect(try await curator.get(preview).body.contains("/journal/schools/\(id.text)/group-lists"))
             let again = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
             let counts = try await curator.get(again + ".json", accept: "application/json").body
             let values = counts.matches(of: /"value":(\d+)/).prefix(3).map { String($0.output.1) }
-            #expect(values == ["0", "0", "6"], "new, changed, as before")
+            #expect(values == ["0", "0", "7"], "new, changed, as before")
 
             // The mother's row is refused once for each of her children, who have no class.
             let users = """
