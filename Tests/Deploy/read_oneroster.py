@@ -28,8 +28,9 @@ COLUMNS = {
     "enrollments": "classSourcedId*>classes schoolSourcedId*>orgs userSourcedId*>users role*=administrator|proctor|student|teacher primary"
                    " beginDate:date endDate:date",
     "demographics": "birthDate:date sex=male|female americanIndianOrAlaskaNative asian blackOrAfricanAmerican"
-                    " nativeHawaiianOrOtherPacificIslander white demographicRaceTwoOrMoreRaces hispanicOrLatinoEthnicity"
-                    " countryOfBirthCode stateOfBirthAbbreviation cityOfBirth publicSchoolResidenceStatus",
+                    " nativeHawaiianOrOtherPacificIslander white demographicRaceTwoOrMoreRaces"
+                    " hispanicOrLatinoEthnicity countryOfBirthCode stateOfBirthAbbreviation cityOfBirth"
+                    " publicSchoolResidenceStatus",
     "categories": "title* weight",
     "lineItems": "title* description assignDate*:date dueDate*:date classSourcedId*>classes categorySourcedId*>categories"
                  " academicSessionSourcedId*>academicSessions resultValueMin:number resultValueMax:number schoolSourcedId*>orgs",

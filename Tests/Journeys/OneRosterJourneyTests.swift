@@ -152,7 +152,8 @@ import Testing
                 """
                 with written as (
                     insert into lesson (id, school_id, class_id, day, number, subject, topic, work, recorded_at)
-                    select gen_random_uuid(), school_id, id, \(SchoolZone.moscow.day(of: Date())), 1, 'Алгебра', 'Дроби,' || chr(13) || chr(10) || '"целые"', 'Тест', now()
+                    select gen_random_uuid(), school_id, id, \(SchoolZone.moscow.day(of: Date())), 1, 'Алгебра',
+                        'Дроби,' || chr(13) || chr(10) || '"целые"', 'Тест', now()
                     from directory_class where school_id = \(old.school) returning id)
                 insert into mark (id, lesson_id, person_id, value, given_by_name, given_at)
                 select gen_random_uuid(), written.id, p.id, case when p.roster_number = 'P1' then 'зач' else '4' end, 'Н. Л.', now()

@@ -22,9 +22,11 @@ import Testing
     func columns() async throws {
         let columns: [ExportTable.Column] = [
             .money("Сумма", "kopecks"), .day("День", "day"), .flag("Долг", "kopecks < 0"),
-            .moment("Когда", "'2026-11-20 22:30Z'::timestamptz", in: .moscow), .text("Способ", "way", words: ["bank": "банк"]),
+            .moment("Когда", "'2026-11-20 22:30Z'::timestamptz", in: .moscow),
+            .text("Способ", "way", words: ["bank": "банк"]),
         ]
-        let source: SQL = "(values (-5::bigint, null::date, 'bank'), (120000, '2026-09-01', 'x')) as t (kopecks, day, way)"
+        let source: SQL =
+            "(values (-5::bigint, null::date, 'bank'), (120000, '2026-09-01', 'x')) as t (kopecks, day, way)"
         let table: ExportTable = try await TestDatabase.current.database.read {
             try ExportTable("sums", about: "", columns, from: source, in: $0)
         }

@@ -35,7 +35,8 @@ import Testing
     @Test("EX-5: empty cells at a line's end, empty files, old names of columns and a missing manifest are harmless")
     func untidy() async throws {
         let files: [String: String] = [
-            "users.csv": "sourcedId,role,givenName,familyName,agents,,\nu1,student,Ян,Лосев,u2,,,,\nu2,parent,Ия,Лосева\n",
+            "users.csv":
+                "sourcedId,role,givenName,familyName,agents,,\nu1,student,Ян,Лосев,u2,,,,\nu2,parent,Ия,Лосева\n",
             "demographics.csv": "userSourcedId,birthdate\nu1,2013-05-14\n", "courses.csv": "",
             "academicSessions.csv": "sourcedId,title\n", "classes.csv": "sourcedId,title,termSourcedIds\nc1,7Б,t1\n",
         ]

@@ -34,7 +34,8 @@ struct SchoolExport: Sendable {
         let owners: ExportTable = try records.owners(in: tx)
         let papers: [ExportTable] = try records.papers(in: tx)
         let withNumbers: [ExportTable] = try [
-            pupils(in: tx), guardians(ofLeavers: false, in: tx), guardians(ofLeavers: true, in: tx), staff(in: tx), owners,
+            pupils(in: tx), guardians(ofLeavers: false, in: tx), guardians(ofLeavers: true, in: tx), staff(in: tx),
+            owners,
         ]
         let others: [ExportTable] = [
             ExportTable("classes", columns: ["class"], rows: classes), try orders(in: tx),
@@ -56,7 +57,8 @@ struct SchoolExport: Sendable {
         ) { row in
             try [row.className().compact, Self.number(row["roster_number"])] + Self.person(row) + [Self.text(day: row["birth_on"])]
         }
-        return ExportTable("pupils", columns: ["class", "pupil_number"] + Self.personColumns + ["birth_date"], rows: rows)
+        return ExportTable(
+            "pupils", columns: ["class", "pupil_number"] + Self.personColumns + ["birth_date"], rows: rows)
     }
 
     private func guardians(ofLeavers: Bool, in tx: borrowing Transaction) throws -> ExportTable {
@@ -76,7 +78,9 @@ struct SchoolExport: Sendable {
                 g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
-            let child: [String] = try [Self.number(row["pupil_number"]), row["pupil_name"], row.optionalClassName()?.compact ?? ""]
+            let child: [String] = try [
+                Self.number(row["pupil_number"]), row["pupil_name"], row.optionalClassName()?.compact ?? "",
+            ]
             let own: [String] = try [Self.number(row["roster_number"]), row["relation", as: String?.self] ?? ""]
             return try child + own + Self.person(row) + Self.contact(row["roster_line"])
         }
@@ -165,9 +169,10 @@ struct SchoolExport: Sendable {
         alphabetical-book.csv: алфавитная книга, вместе с выбывшими.
         \(entries)
         \(ExportTable.aboutWorkbooks)
-        Файлы classes, pupils, guardians и staff читает страница «Загрузить списки», алфавитную книгу — «Загрузить старые
-        номера и адреса». «Код человека» один и тот же во всех выгрузках школы.
-        Счёт, родителей, согласия и договоры ученика, который перешёл в другую школу этой же системы, выгружает новая школа.
+        Файлы classes, pupils, guardians и staff читает страница «Загрузить списки», алфавитную книгу — «Загрузить
+        старые номера и адреса». «Код человека» один и тот же во всех выгрузках школы.
+        Счёт, родителей, согласия и договоры ученика, который перешёл в другую школу этой же системы,
+        выгружает новая школа.
         Номер пуст у тех, кому школа его не давала. Телефоны и почта — только из списков школы: то, что люди вписали сами, не выгружается.
         Логинов, паролей, СНИЛС и ПИН-кодов здесь нет. В файлах персональные данные: храните их так же, как личные дела.
 

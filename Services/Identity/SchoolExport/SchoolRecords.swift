@@ -63,7 +63,8 @@ struct SchoolRecords {
             .moment("Опубликована", "published_at", in: zone), .text("Текст", "body"),
         ]
         let source: SQL = "consent_text where school_id is null or school_id = \(school) order by purpose, published_at"
-        return try ExportTable("consent-texts", about: "тексты согласий во всех редакциях.", columns, from: source, in: tx)
+        return try ExportTable(
+            "consent-texts", about: "тексты согласий во всех редакциях.", columns, from: source, in: tx)
     }
 
     private func contracts(in tx: borrowing Transaction) throws -> ExportTable {
@@ -92,7 +93,8 @@ struct SchoolRecords {
     private func certificates(in tx: borrowing Transaction) throws -> ExportTable {
         let columns: [Column] = [.text("Год", "c.year"), .text("Номер", "c.number"), .day("Выдана", "c.issued_on")]
         let source: SQL = """
-            study_certificate c join person p on p.id = c.person_id where c.school_id = \(school) order by c.year, c.number
+            study_certificate c join person p on p.id = c.person_id
+            where c.school_id = \(school) order by c.year, c.number
             """
         let about: String = "выданные справки об обучении."
         return try ExportTable("study-certificates", about: about, Self.ofPupil(columns), from: source, in: tx)

@@ -1,6 +1,6 @@
 import Web
 
-/// Why a table is in no export. The export page shows each reason with what it covers, so extend the words with the table.
+/// Why a table is in no export. The page shows each reason with what it covers: a new table may need a new word.
 enum ExportOmission: CaseIterable, Sendable {
     case secrets, personal, papers, details, unfinished, teaching, records, settings, working
 
@@ -18,7 +18,8 @@ enum ExportOmission: CaseIterable, Sendable {
             )
         case .papers:
             (
-                visit.tr("Months of meals, the archive, copies of reports, payment orders, certificates and their money"),
+                visit.tr(
+                    "Months of meals, the archive, copies of reports, payment orders, certificates and their money"),
                 visit.tr("They have their own papers and pages: take them there before you leave.")
             )
         case .details:
@@ -43,7 +44,9 @@ enum ExportOmission: CaseIterable, Sendable {
             )
         case .settings:
             (
-                visit.tr("Rules, devices, tills, spare cards, the catalogue of services, the school's details and other settings"),
+                visit.tr(
+                    "Rules, devices, tills, spare cards, the catalogue of services, the school's details and other settings"
+                ),
                 visit.tr("Another system is set up anew.")
             )
         case .working:

@@ -107,7 +107,8 @@ struct ExportPage: Page {
             export.withMarks
             ? (
                 visit.tr("For another system: people, classes, groups and marks."),
-                visit.tr("For Excel: marks, results, debts, absence, lessons and plans, timetable, portfolios, contracts.")
+                visit.tr(
+                    "For Excel: marks, results, debts, absence, lessons and plans, timetable, portfolios, contracts.")
             )
             : (
                 visit.tr("For another system: people, classes and groups."),
@@ -134,7 +135,8 @@ struct ExportPage: Page {
         var parts = [
             Link(
                 title: visit.tr("People and orders"),
-                detail: visit.tr("Pupils, parents and staff, leavers too; owners of accounts, orders, consents, contracts."),
+                detail: visit.tr(
+                    "Pupils, parents and staff, leavers too; owners of accounts, orders, consents, contracts."),
                 address: Routes.address("/identity/schools/{school}/export.zip", school.id))
         ]
         if school.has(module: "canteen") {

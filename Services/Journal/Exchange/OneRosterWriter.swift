@@ -144,12 +144,15 @@ struct OneRosterWriter {
         var seen: Set<String> = []
         func rows(_ spans: [ExportedYear.Span], as role: String) -> [[String: String]] {
             spans.compactMap { span in
-                let own = UUID.derived(from: place, "\(role) \(span.person.text) \(span.from?.iso ?? "") \(span.until?.iso ?? "")").text
+                let own = UUID.derived(
+                    from: place, "\(role) \(span.person.text) \(span.from?.iso ?? "") \(span.until?.iso ?? "")"
+                ).text
                 guard seen.insert(own).inserted else { return nil }
                 let ends = [span.until, isOver ? year.days.upperBound : nil, role == "teacher" ? year.formerTeachers[span.person] : nil]
                 let until = ends.compactMap(\.self).min().map { max($0, span.from ?? $0) }
                 return [
-                    "sourcedId": own, "classSourcedId": place.text, "schoolSourcedId": schoolID, "userSourcedId": span.person.text,
+                    "sourcedId": own, "classSourcedId": place.text, "schoolSourcedId": schoolID,
+                    "userSourcedId": span.person.text,
                     "role": role, "beginDate": span.from?.iso ?? "", "endDate": Self.end(after: until),
                 ]
             }
@@ -176,7 +179,9 @@ struct OneRosterWriter {
     /// Returns a person's row of `demographics.csv`; nil if the school knows neither fact.
     private func demographics(_ person: ExportedYear.Person) -> [String: String]? {
         guard person.birthDate != nil || person.gender != nil else { return nil }
-        return ["sourcedId": person.id.text, "birthDate": person.birthDate?.iso ?? "", "sex": person.gender?.rawValue ?? ""]
+        return [
+            "sourcedId": person.id.text, "birthDate": person.birthDate?.iso ?? "", "sex": person.gender?.rawValue ?? "",
+        ]
     }
 
     private func roles(_ person: ExportedYear.Person) -> [[String: String]] {
@@ -188,7 +193,9 @@ struct OneRosterWriter {
         }
         if person.stay != nil { rows.append(["role": "student", "endDate": Self.end(after: person.leftOn)]) }
         if !person.children.isEmpty { rows.append(["role": "guardian"]) }
-        if let last = year.formerTeachers[person.id] { rows.append(["role": "teacher", "endDate": Self.end(after: last)]) }
+        if let last = year.formerTeachers[person.id] {
+            rows.append(["role": "teacher", "endDate": Self.end(after: last)])
+        }
         return rows.enumerated().map { place, row in
             let name = ["role", Extra.role, Extra.schoolClass].map { row[$0] ?? "" }.joined(separator: " ")
             let common = [

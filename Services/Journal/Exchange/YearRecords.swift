@@ -32,7 +32,8 @@ struct YearRecords {
             .text("Кто поставил", "o.noted_by_name"),
         ]
         let source: SQL = """
-            owed_mark o join lesson l on l.id = o.lesson_id join study_group g on g.id = coalesce(l.group_id, l.class_id)
+            owed_mark o join lesson l on l.id = o.lesson_id
+            join study_group g on g.id = coalesce(l.group_id, l.class_id)
             left join further_work w on (w.lesson_id, w.place) = (o.lesson_id, o.place)
             where o.person_id = any(\(pupils)) and l.class_id = any(\(year.places)) and \(isInYear("l.day"))
             order by l.day, l.number, o.place
@@ -45,7 +46,8 @@ struct YearRecords {
         let columns: [Column] = [
             .text("Учебный год", "r.year || '/' || r.year + 1"), .text("Параллель", "r.grade"),
             .text("Предмет", "r.subject"), .text("Годовая оценка", "r.value"), .day("Начало срока", "t.since_on"),
-            .text("Дней болезни", "t.ill_days"), .day("Первая пересдача", "one.day"), .text("Оценка за первую", "one.value"),
+            .text("Дней болезни", "t.ill_days"), .day("Первая пересдача", "one.day"),
+            .text("Оценка за первую", "one.value"),
             .day("Вторая пересдача", "two.day"), .text("Оценка за вторую", "two.value"),
         ]
         let source: SQL = """
@@ -82,9 +84,11 @@ struct YearRecords {
         let source: SQL = """
             unnest(\(here.map(\.id))::uuid[], \(lastDays)::date[]) as own (person_id, last_on)
             join lesson_release r on r.person_id = own.person_id and r.from_on <= own.last_on
-            where r.from_on <= \(year.days.upperBound) and r.until_on >= \(year.days.lowerBound) order by r.from_on, r.id
+            where r.from_on <= \(year.days.upperBound) and r.until_on >= \(year.days.lowerBound)
+            order by r.from_on, r.id
             """
-        return try ExportTable("releases", about: "освобождения от уроков.", of: "r.person_id", columns, from: source, in: tx)
+        return try ExportTable(
+            "releases", about: "освобождения от уроков.", of: "r.person_id", columns, from: source, in: tx)
     }
 
     private func substitutions(in tx: borrowing Transaction) throws -> ExportTable {
@@ -100,7 +104,8 @@ struct YearRecords {
             lesson_change h join study_group g on g.id = h.group_id
             where h.school_id = \(school) and \(isInYear("h.held_on")) order by h.held_on, h.held_number, g.title
             """
-        return try ExportTable("substitutions", about: "замены, переносы и отмены уроков.", columns, from: source, in: tx)
+        return try ExportTable(
+            "substitutions", about: "замены, переносы и отмены уроков.", columns, from: source, in: tx)
     }
 
     private func classTests(in tx: borrowing Transaction) throws -> ExportTable {
@@ -118,7 +123,8 @@ struct YearRecords {
     private func plans(in tx: borrowing Transaction) throws -> ExportTable {
         let columns: [Column] = [
             .text("Параллель", "p.grade"), .text("Предмет", "p.subject"), .text("Автор", "p.made_by_name"),
-            .text("Номер", "l.number"), .text("Раздел", "l.section"), .text("Тема", "l.topic"), .text("Работа", "l.work"),
+            .text("Номер", "l.number"), .text("Раздел", "l.section"), .text("Тема", "l.topic"),
+            .text("Работа", "l.work"),
             .text("Домашнее задание", "l.homework"), .text("Код плана", "p.id"),
         ]
         let source: SQL = """
@@ -146,12 +152,15 @@ struct YearRecords {
         return try ExportTable("achievements", about: about, of: "a.person_id", columns, from: source, in: tx)
     }
 
-    private static let payments: [String: String] = ["free": "бесплатно", "paid": "платно", "certificate": "сертификатом"]
+    private static let payments: [String: String] = [
+        "free": "бесплатно", "paid": "платно", "certificate": "сертификатом",
+    ]
 
     private func programmes(in tx: borrowing Transaction) throws -> ExportTable {
         let columns: [Column] = [
             .text("Программа", "p.title"), .text("Описание", "p.about"), .text("Возраст с", "p.from_age"),
-            .text("Возраст по", "p.until_age"), .text("Часов", "p.hours"), .text("Оплата", "p.payment", words: Self.payments),
+            .text("Возраст по", "p.until_age"), .text("Часов", "p.hours"),
+            .text("Оплата", "p.payment", words: Self.payments),
             .text("Группа", "g.title"), .day("С", "g.starts_on"), .day("По", "g.ends_on"), .text("Мест", "g.places"),
         ]
         let source: SQL = """
@@ -163,7 +172,7 @@ struct YearRecords {
         return try ExportTable("programmes", about: about, columns, from: source, in: tx)
     }
 
-    /// A contract is the organisation's own paper, also with a pupil of another school. It has the name that was signed.
+    /// A contract is the organisation's own paper, also with a pupil of another school. It has the signed name.
     private func contracts(in tx: borrowing Transaction) throws -> ExportTable {
         let columns: [Column] = [
             .text("ФИО", "c.full_name"), .text("Программа", "p.title"), .text("Группа", "g.title"),

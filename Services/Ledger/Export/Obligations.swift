@@ -56,7 +56,8 @@ struct Obligations {
             .text("Состояние", "c.state", words: states), .text("Документ", "c.paper"),
         ]
         let source: SQL = """
-            cash_out c join meals_account m on m.id = c.account_id where c.school_id = \(school) order by c.asked_at, c.id
+            cash_out c join meals_account m on m.id = c.account_id
+            where c.school_id = \(school) order by c.asked_at, c.id
             """
         let about: String = "заявления семей о возврате остатка, за все годы, без банковских реквизитов."
         return try ExportTable("cash-outs", about: about, columns, from: source, in: tx)
@@ -83,7 +84,8 @@ struct Obligations {
         let columns: [Column] = [
             .day("День", "paid_on"), .text("Поручение", "number"), .text("За месяц", "to_char(month, 'YYYY-MM')"),
             .text("Источник", "fund", words: funds),
-            .money("Сумма", "case when reverses is null then amount else -amount end"), .text("Причина отмены", "reason"),
+            .money("Сумма", "case when reverses is null then amount else -amount end"),
+            .text("Причина отмены", "reason"),
         ]
         let source: SQL = "supplier_payment where school_id = \(school) order by paid_on, made_at, id"
         let about: String = "платежи поставщику питания за все годы. У аванса нет месяца, отмена стоит с минусом."

@@ -243,7 +243,8 @@ import Testing
                     && !line.contains("Белова"))
 
             let files = try Self.files(of: try await head.bytes("\(here)/export.zip"))
-            #expect(files.count == 6 && files["cards.xlsx"] != nil && files["README.txt"]?.contains("loans.csv") == true)
+            #expect(
+                files.count == 6 && files["cards.xlsx"] != nil && files["README.txt"]?.contains("loans.csv") == true)
             #expect(files["catalogue.csv"]?.split(whereSeparator: \.isNewline).count == 16)
             #expect(files["loans.csv"]?.split(whereSeparator: \.isNewline).count == 14)
             #expect(files.first { $0.key.hasPrefix("passages-") }?.value.contains("Гусева Анна;7Б;вход") == true)

@@ -88,7 +88,8 @@ import Testing
                 String(decoding: try #require(try zip.content(of: name)), as: UTF8.self)
             }
             let workbook: Data = try #require(try zip.content(of: "guardians.xlsx"))
-            #expect(try Roster(try TableFile(workbook, name: "guardians.xlsx"), as: [.guardians]).guardians.count == 4)
+            let again: Roster = try Roster(try TableFile(workbook, name: "guardians.xlsx"), as: [.guardians])
+            #expect(again.bad.isEmpty && again.guardians.map(\.content.contact.phone).contains("+79160000007"))
             #expect(PhoneNumber("'+375291234567")?.text == "+375291234567", "as our CSV writes a foreign number")
             let accounts: [String] = try await school.database.rows(
                 """
@@ -118,7 +119,8 @@ import Testing
                 from gone join guardianship g on g.child_id = gone.person_id
                 """)
             let later: Archive = try #require(Archive(try await head.bytes(address)))
-            #expect(try text("account-owners.csv", in: later).contains("\(account);Лосев Фёдор Ильич;;выбывший ученик;"))
+            #expect(
+                try text("account-owners.csv", in: later).contains("\(account);Лосев Фёдор Ильич;;выбывший ученик;"))
             #expect(try text("leavers-guardians.csv", in: later).contains("8 916 000-00-07"))
             #expect(try !text("guardians.csv", in: later).contains("Лосева"))
             #expect(try text("contracts.csv", in: later).contains(";Лосева Анна Петровна;2026-09-02;"))

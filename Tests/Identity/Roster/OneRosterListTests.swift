@@ -46,7 +46,10 @@ import Testing
         let content = try await Self.zip()
         let zip = try #require(try OneRoster(content, name: "school.zip"))
         let roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
-        #expect(roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" } == ["Z1 8В", "Z2 6А", "Z3 5", "Z4 5"])
+        #expect(
+            roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" } == [
+                "Z1 8В", "Z2 6А", "Z3 5", "Z4 5",
+            ])
         #expect(roster.guardians.map(\.content.person.number) == ["a1", "a2"])
         let children: [GuardianLine.Child] = [.line(2), .line(3)]
         #expect(roster.guardians.map(\.content.child) == children)
@@ -59,7 +62,9 @@ import Testing
         #expect(roster.described(roster.bad).map(\.subject) == ["Зуев Лев", "Зуева Ада"])
         for (line, cause) in Swift.zip(roster.bad, ["«KG»", "date of birth"]) { #expect(line.reason.contains(cause)) }
         let said = roster.tables.flatMap(\.account.lines).joined(separator: "\n")
-        for words in ["«relative»", "«administrator»", "вечером", "results.csv", "grade 5", "titles of his groups", "Kim Lee"] {
+        for words in [
+            "«relative»", "«administrator»", "вечером", "results.csv", "grade 5", "titles of his groups", "Kim Lee",
+        ] {
             #expect(said.contains(words), "\(words)")
         }
         #expect(!said.contains("тайна123"))
@@ -85,7 +90,8 @@ import Testing
             4,t2,teacher,2026-11-20
             5,t3,teacher,2026-11-21
             """,
-            "classes.csv": "sourcedId,title,grades\nc,Algebra,07\n", "demographics.csv": "sourcedId,birthDate\np1,2013-05-14\n",
+            "classes.csv": "sourcedId,title,grades\nc,Algebra,07\n",
+            "demographics.csv": "sourcedId,birthDate\np1,2013-05-14\n",
             "enrollments.csv": "sourcedId,classSourcedId,userSourcedId,role\n1,c,p1,student\n",
         ]
         let content: Data = try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) })

@@ -81,7 +81,8 @@ struct OneRosterPeople {
         guard let named = named(user, kind: "pupil") else { return before?.id }
         if user.isDisabled {
             let name: String = user.name.full
-            account.guess(Sentence("%@ is disabled in the ZIP (enabledUser=false) but has not left, and is a pupil here.", name))
+            account.guess(
+                Sentence("%@ is disabled in the ZIP (enabledUser=false) but has not left, and is a pupil here.", name))
         }
         let birthDate = user.birthDate.isEmpty ? before?.birthDate : Day(String(user.birthDate.prefix(10)))
         if let className, let birthDate, (3..<100).contains(today.year - birthDate.year) {
@@ -170,7 +171,8 @@ struct OneRosterPeople {
         } else if let gender = Gender(toldBy: name) {
             return Named(person: RosterPerson(number: number, name: name, gender: gender, isGenderGuessed: true), known: before)
         } else {
-            return Named(person: RosterPerson(number: number, name: name, gender: assumeGender(of: name)), known: before)
+            return Named(
+                person: RosterPerson(number: number, name: name, gender: assumeGender(of: name)), known: before)
         }
         return nil
     }
@@ -183,8 +185,10 @@ struct OneRosterPeople {
         let gender: Gender = Gender(of: name) ?? (endsLikeWoman ? .female : .male)
         let said: Sentence =
             gender == .female
-            ? Sentence("%@: neither the ZIP nor the name tells the sex. Female is entered; it can be corrected.", name.full)
-            : Sentence("%@: neither the ZIP nor the name tells the sex. Male is entered; it can be corrected.", name.full)
+            ? Sentence(
+                "%@: neither the ZIP nor the name tells the sex. Female is entered; it can be corrected.", name.full)
+            : Sentence(
+                "%@: neither the ZIP nor the name tells the sex. Male is entered; it can be corrected.", name.full)
         account.guess(said)
         return gender
     }
@@ -226,7 +230,9 @@ struct OneRosterPeople {
 
     private mutating func noteUnused(_ user: OneRosterUser, isParentHere: Bool) {
         if user.isLockedOut {
-            skip(user, Sentence("This person is disabled in the ZIP (enabledUser=false), and gets no post and no child."))
+            skip(
+                user, Sentence("This person is disabled in the ZIP (enabledUser=false), and gets no post and no child.")
+            )
         } else if !user.otherRoles.isEmpty {
             let roles = String(Set(user.otherRoles).sorted().joined(separator: ", ").prefix(100))
             skip(user, Sentence("The role «%@» does not say what this person may see here: give a post or an invitation by hand.", roles))
