@@ -49,7 +49,7 @@ struct ExportInventory: Sendable {
             .unfinished: """
             invitation offered_grant role_offer deletion_request transfer transfer_part list_upload
             study_certificate_request year_change year_change_class year_change_teacher year_change_decision
-            year_change_newcomer year_change_step year_change_role year_change_part
+            year_change_newcomer year_change_step year_change_role year_change_part list_completion
             """,
             .records: "audit look merging",
             .settings: "school school_wording bank_details terminal post_role",
@@ -88,7 +88,7 @@ struct ExportInventory: Sendable {
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
             waiting_line timetable_file control_work_request study_application course_sign_up
-            club_answer year_change new_class
+            club_answer planned_teacher year_change new_class
             """,
             .teaching: """
             quiz quiz_question assigned_quiz assigned_quiz_pupil quiz_attempt quiz_answer quiz_extra_attempt quiz_mark
@@ -207,6 +207,7 @@ struct ExportInventory: Sendable {
             returned_address mail_domain turn absence_note homework_task homework_task_pupil staff_errand
             child_certificate school_hours published_menu child_average digest_due mail_relay mail_pause
             unclear_return certificate_heard year_change class_word unusual_days_told mailed
+            new_year_source new_year_fact new_year_letter
             """,
         ])
 }
