@@ -22,6 +22,9 @@ extension ListDoor {
         list.account.add(CardList.namesBesideNumbers(in: list))
         let report = try ImportCards(list, school: context.school, format: format).run(in: tx, outbox: outbox) { context.done.add(1) }
         let refused = Set(report.bad.map(\.line))
+        if list.rows.contains(where: { $0["kind"].isEmpty && !refused.contains($0.line) }) {
+            list.account.guess(Sentence("Where the kind of a card is not named, it is entered as a service card."))
+        }
         let stored = list.rows.filter { !refused.contains($0.line) }.map { ListOutcome.Stored(table.shown($0)) }
         return ListOutcome(
             [

@@ -15,8 +15,10 @@ extension ListDoor {
         from: [Home("categories", "Free meals", "/canteen/schools/{school}/categories")],
         .init(
             title: "Load children with free meals", field: "The list of children",
-            hint: "A row for each child: name, class, document and term. A column «Категория» goes before the category chosen here."),
-        about: About("Category", nothing: "First make a category that is given by a document.") { school, tx in
+            hint: "A row for each child: name, class, category, document and term. Whose cell «Категория» is empty gets none."),
+        about: About(
+            "Category", nothing: "First make a category that is given by a document.", unchosen: "as the list says"
+        ) { school, tx in
             try MealCategory.all(of: school, in: tx).filter { $0.kind != .grade }.map { Choice($0.id.text, $0.title) }
         },
         kind: ImportCategories.kind,
@@ -30,8 +32,10 @@ extension ListDoor {
             school: context.school, chosen: context.about, by: context.viewer.personID, at: context.now, in: tx)
         let outcome = try list.run(table, in: tx, outbox: outbox)
         context.done.add(table.rows.count)
-        return context.isPreview
-            ? outcome : ListOutcome(outcome.counts, isNews: outcome.isNews, bad: outcome.bad, remarks: outcome.remarks ?? [], stored: [])
+        guard !context.isPreview else { return outcome }
+        return ListOutcome(
+            outcome.counts, isNews: outcome.isNews, bad: outcome.bad, remarks: outcome.remarks ?? [],
+            account: outcome.account, stored: [])
     }
 }
 
@@ -46,21 +50,37 @@ struct ImportCategories {
             .init("surname", "фамилия", value: .line), .init("given_name", "имя", value: .line),
             .init("patronymic", "отчество", value: .line),
             .init("class", "класс", value: .className, isBlockwise: true),
-            .init("category", "категория", "льготная категория", "категория льготы", "льгота", "вид льготы", value: .line),
+            .init(
+                "category", "категория", "льготная категория", "категория льготы", "льгота", "льготы", "вид льготы",
+                "категория семьи", "категория питания", "категория обучающегося", "статус семьи", "социальный статус",
+                "наличие льготы", value: .line),
             .init("document", "документ", "вид документа", "основание", "подтверждающий документ", value: .line),
             .init("number", "номер документа", "№ документа", "номер справки", "№ справки", "номер приказа", "№ приказа", value: .line),
-            .init("from", "действует с", "с", "дата начала", "начало", "первый день", "дата назначения", value: .day),
-            // No column of days: it may say «бессрочно».
+            // No columns of days: a cell may have the whole term, or say «бессрочно».
+            .init("from", "действует с", "с", "дата начала", "начало", "первый день", "дата назначения", value: .line),
             .init(
                 "until", "действует по", "действует до", "по", "до", "дата окончания", "окончание", "срок действия", "последний день",
-                value: .line),
+                "срок", "период", "период действия", "срок действия справки", "срок действия документа", "срок льготы",
+                "период предоставления", "срок предоставления", value: .line),
             .init("bare_number", "номер", value: .line),
-        ])
+        ]
+    ).readingHeadings()
 
     /// Why a row is not stored.
     private struct Bad: Error {
         let why: Sentence
     }
+
+    /// What the list leaves out, counted for the preview.
+    private struct FilledIn {
+        var account: CellAccount
+        /// The names in the rows without a category.
+        var unentitled: [String] = []
+        var fromToday: Int = 0
+        var endless: Int = 0
+    }
+
+    private typealias Term = (from: Day?, until: Day?, isEndless: Bool)
 
     private let categories: [MealCategory]
     private let chosen: MealCategory?
@@ -68,7 +88,7 @@ struct ImportCategories {
     private let today: Day
     private let by: UUID?
 
-    /// - Parameter chosen: the identifier of the category for rows that name none.
+    /// - Parameter chosen: the identifier of the category for a list that names none; may be empty.
     init(school: UUID, chosen: String, by: UUID?, at now: Date, in transaction: borrowing Transaction) throws {
         categories = try MealCategory.all(of: school, in: transaction).filter { $0.kind != .grade }
         self.chosen = categories.first { $0.id.text == chosen.lowercased() }
@@ -89,14 +109,25 @@ struct ImportCategories {
         let isBehind = table.place(of: "document").map { table.place(of: "bare_number") == $0 + 1 } ?? false
         let numbers = isBehind && table.place(of: "number") == nil ? "bare_number" : "number"
         var children: [ChildRecord] = []
-        for row in table.rows {
+        let listed: ListedCategories = ListedCategories(table, among: categories, chosen: chosen) { !namesakes(of: $0).isEmpty }
+        var filled: FilledIn = FilledIn(account: listed.account)
+        for (row, verdict) in listed.rows {
             do {
-                let give = try give(row, numbers: numbers)
+                guard let category = try Self.category(by: verdict) else {
+                    filled.unentitled.append(Self.name(in: row))
+                    let cells: [String] = [Self.name(in: row), row["category"]]
+                    filled.account.skip(table.place(ofLine: row.line), cells: cells, why: Sentence("It names no category."))
+                    continue
+                }
+                let term: Term = try term(of: row)
+                let give = try give(category, row, term, numbers: numbers)
                 let key = [give.child.id.text, give.category.id.text, give.validFrom?.iso ?? ""]
                 if let first = lines[key] { throw Bad(why: Sentence("This pupil stands in row %@ already.", "\(first)")) }
                 let (given, isNews) = try give.run(on: today, in: transaction, outbox: outbox)
                 lines[key] = row.line
                 if isNews { (news, isPast) = (news + 1, isPast || given.validFrom < today) }
+                if isNews, term.from == nil, given.validFrom == today { filled.fromToday += 1 }
+                if isNews, !term.isEndless, given.validUntil == nil { filled.endless += 1 }
                 stored.append(shown(given, give))
                 children.append(give.child)
             } catch let wrong as Bad {
@@ -105,12 +136,43 @@ struct ImportCategories {
                 bad.append(.init(line: row.line, why: refused.sentence))
             }
         }
-        let remarks =
-            try (isPast ? [Sentence("Meals that are charged already are corrected by the accountant's recount.")] : [])
+        let all: [Sentence] =
+            try remarks(on: filled, givenChosen: listed.givenChosen)
+            + (isPast ? [Sentence("Meals that are charged already are corrected by the accountant's recount.")] : [])
             + doubles(children, in: transaction)
         return ListOutcome(
-            [.init("new or changed", news), .init("as before", stored.count - news)], isNews: news > 0, bad: bad, remarks: remarks,
-            stored: stored)
+            [.init("new or changed", news), .init("as before", stored.count - news)], isNews: news > 0, bad: bad, remarks: all,
+            account: filled.account, stored: stored)
+    }
+
+    private static func category(by verdict: ListedCategories.Verdict) throws -> MealCategory? {
+        switch verdict {
+        case .category(let category): return category
+        case .unentitled: return nil
+        case .refused(let why): throw Bad(why: why)
+        }
+    }
+
+    /// Returns a remark for each kind of value that the list leaves out.
+    private func remarks(on filled: FilledIn, givenChosen: Int) -> [Sentence] {
+        var remarks: [Sentence] = []
+        if !filled.unentitled.isEmpty {
+            let names: String = filled.unentitled.prefix(3).joined(separator: ", ") + (filled.unentitled.count > 3 ? " …" : "")
+            remarks.append(
+                Sentence(
+                    "Rows without a category: %@ (%@). These children get nothing by this list, and keep what they have.",
+                    "\(filled.unentitled.count)", names))
+        }
+        if let chosen, givenChosen > 0 {
+            remarks.append(Sentence("Rows that get the category chosen beside the file, «%@»: %@.", chosen.title, "\(givenChosen)"))
+        }
+        if filled.fromToday > 0 {
+            remarks.append(Sentence("Rows without a first day: %@. Their free meals begin today.", "\(filled.fromToday)"))
+        }
+        if filled.endless > 0 {
+            remarks.append(Sentence("Rows without a last day: %@. Their free meals last until somebody ends them.", "\(filled.endless)"))
+        }
+        return remarks
     }
 
     /// Returns a remark naming the children who now have two categories for the same meal, if there are any.
@@ -128,63 +190,53 @@ struct ImportCategories {
         return [Sentence("Two categories cover the same meal for: %@. Only the one that can pay more pays for it.", named)]
     }
 
-    private func give(_ row: Table.Row, numbers: String) throws -> GiveCategory {
+    private func give(_ category: MealCategory, _ row: Table.Row, _ term: Term, numbers: String) throws -> GiveCategory {
         if let why = row.refusal(of: "class") { throw Bad(why: why) }
         guard row["document"].count <= DocumentInputs.longestKind, row[numbers].count <= DocumentInputs.longestNumber else {
             throw Bad(why: Sentence("A document is named in up to 120 letters, and its number in up to 60."))
         }
-        let isOpenEnded = ["бессрочно", "бессрочная", "бессрочный", "без срока", "-", "—", "–"].contains(row["until"].foldedLine)
         return try GiveCategory(
-            category: category(row["category"]), child: child(row), documentKind: row["document"],
-            documentNumber: MealEntitlement.bare(row[numbers]), validFrom: day("from", of: row),
-            validUntil: isOpenEnded ? nil : day("until", of: row), by: by)
+            category: category, child: child(row), documentKind: row["document"],
+            documentNumber: MealEntitlement.bare(row[numbers]), validFrom: term.from, validUntil: term.until, by: by)
     }
 
-    private func day(_ column: String, of row: Table.Row) throws -> Day? {
-        if let why = row.refusal(of: column) { throw Bad(why: why) }
-        guard !row[column].isEmpty else { return nil }
-        let words: [String] = row[column].foldedLine.split(separator: " ", maxSplits: 1).map(String.init)
-        let written: String = words.count == 2 && ["до", "по"].contains(words[0]) ? words[1] : row[column]
-        guard let day = try? WrittenDay(written).day else {
-            throw Bad(why: Sentence("«%@» is no last day: write it like 31.08.2027, or «бессрочно».", row[column]))
+    /// Reads a row's days from its two cells, either of which may have both.
+    private func term(of row: Table.Row) throws -> Term {
+        let terms: [WrittenTerm] = try ["from", "until"].map { column in
+            guard let term = WrittenTerm(row[column], isOfFirstDays: column == "from") else {
+                throw Bad(why: Sentence("«%@» is no day or term: write it like 31.08.2027 or 01.09.2026–31.08.2027.", row[column]))
+            }
+            return term
         }
-        guard DocumentInputs.days.contains(today.days(until: day)) else {
-            throw Bad(why: Sentence("The day %@ is too far from today.", CellValue.day.shown(day.iso)))
+        let firsts: Set<Day> = Set(terms.compactMap(\.from))
+        let lasts: Set<Day> = Set(terms.compactMap(\.until))
+        let isEndless: Bool = terms.contains(where: \.isEndless)
+        guard firsts.count <= 1, lasts.count <= (isEndless ? 0 : 1) else {
+            throw Bad(why: Sentence("«%@» and «%@» contradict each other.", row["from"], row["until"]))
         }
-        return day
+        if let far = firsts.union(lasts).filter({ !DocumentInputs.days.contains(today.days(until: $0)) }).min() {
+            throw Bad(why: Sentence("The day %@ is too far from today.", CellValue.day.shown(far.iso)))
+        }
+        return (firsts.first, lasts.first, isEndless)
     }
 
-    /// Finds the category that a cell names: by exact title, or by word stems if only one category fits.
-    ///
-    /// For example, «многодетная семья» finds «Дети из многодетных семей».
-    private func category(_ written: String) throws -> MealCategory {
-        if written.isEmpty, let chosen { return chosen }
-        if let exact = categories.first(where: { $0.title.foldedWords == written.foldedWords }) { return exact }
-        func stems(_ text: String) -> Set<String> {
-            Set(
-                text.foldedWords.filter { $0.count > 2 && !$0.hasPrefix("сем") && !$0.hasPrefix("дет") && !$0.hasPrefix("реб") }.map {
-                    String($0.prefix(6))
-                })
-        }
-        let wanted = stems(written)
-        let same = categories.filter { stems($0.title) == wanted }
-        let fitting = same.isEmpty ? categories.filter { wanted.isSubset(of: stems($0.title)) } : same
-        guard !wanted.isEmpty, fitting.count == 1, let one = fitting.first else {
-            throw Bad(
-                why: Sentence(
-                    "The category «%@» is not known. The school has: %@.", written, categories.map(\.title).joined(separator: "; ")))
-        }
-        return one
+    private static func name(in row: Table.Row) -> String {
+        guard row["full_name"].isEmpty else { return row["full_name"] }
+        return ["surname", "given_name", "patronymic"].map { row[$0] }.filter { !$0.isEmpty }.joined(separator: " ")
+    }
+
+    /// Returns the pupils whose name a row has.
+    private func namesakes(of row: Table.Row) -> [ChildRecord] {
+        let words: [String] = Self.name(in: row).foldedWords
+        return words.count > 1 ? pupils.filter { Self.fits(words, $0.words) }.map(\.child) : []
     }
 
     /// Finds the one pupil who matches a row's name and class; a refused row is better than money for the wrong child.
     ///
     /// Pupils are not looked up by account number: the preview would show the accountant whose account it is (D-05).
     private func child(_ row: Table.Row) throws -> ChildRecord {
-        let parts = row["full_name"].isEmpty ? ["surname", "given_name", "patronymic"].map { row[$0] } : [row["full_name"]]
-        let words = parts.flatMap(\.foldedWords)
-        guard words.count > 1 else { throw Bad(why: Sentence("Write the pupil's surname and name.")) }
-        var found = pupils.filter { Self.fits(words, $0.words) }.map(\.child)
+        guard Self.name(in: row).foldedWords.count > 1 else { throw Bad(why: Sentence("Write the pupil's surname and name.")) }
+        var found: [ChildRecord] = namesakes(of: row)
         guard let first = found.first else { throw Bad(why: Sentence("The school has no such pupil: check the spelling.")) }
         if let name = ClassName(row["class"]) {
             found = found.filter { $0.className == name }

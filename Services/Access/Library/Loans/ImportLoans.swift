@@ -71,6 +71,9 @@ struct ImportLoans {
         let loan = try counter.lend(.copy(copy.id), to: person, lentOn: Day(row["lent_on"]), until: Day(row["due_on"]), in: tx)
         let lent = CellValue.day.shown(loan.lentOn.iso)
         let due = CellValue.day.shown(loan.dueOn.iso)
+        if row["lent_on"].isEmpty {
+            report.account.guess(Sentence("Where no day of lending is written, the book counts as lent today."))
+        }
         if row["due_on"].isEmpty {
             report.account.guess(Sentence("Where no day of return is written, the library's rules give it."))
         } else if row["due_on"] != loan.dueOn.iso {
