@@ -11,7 +11,7 @@ import Tables
 /// A provisional number, assigned before the import, yields to an imported one; no other number is changed. The number
 /// of a person unknown here is only reserved against reuse: the name is not stored.
 struct BookList {
-    static let longestAddress = 300
+    static let longestAddress: Int = PupilLine.longestAddress
 
     static let kind = TableKind(
         "alphabetical book",

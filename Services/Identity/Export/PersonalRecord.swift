@@ -76,7 +76,7 @@ struct PersonalRecord: Sendable {
             table: "pupil", about: ["person_id"], title: "Place at school",
             columns: [
                 .init(schoolName, "School"), .init(className, "Class"), .init("t.account_number", "Account number"),
-                .init("t.pupil_code", "Pupil code"), .init("t.ended", "Has left"),
+                .init("t.pupil_code", "Pupil code"), .init("t.since_on", "First day"), .init("t.ended", "Has left"),
             ],
             end: .kept("The account number and the pupil code stay without a name: by law the school keeps its books, and they name nobody.")),
         PersonalRecord(
@@ -217,6 +217,7 @@ struct PersonalRecord: Sendable {
             table: "year_change_newcomer", about: ["person_id"], title: "Among the newcomers",
             columns: [
                 .init("t.surname", "Surname"), .init("t.given_name", "Name"), .init("t.birth_on", "Born"), .init("t.grade || t.letter", "Class"),
+                .init("t.address", "Home address"),
             ], end: .deleted),
         PersonalRecord(
             table: "year_change_step", about: ["person_id"], title: "Changes of year",

@@ -17,7 +17,9 @@ struct Movements: Sendable {
         before = try PupilHistories(of: pupils, in: tx)
     }
 
-    func note(_ outbox: Outbox, in tx: borrowing Transaction) throws {
+    /// - Parameter admitted: pupils whose day of admission comes from a list. If that was before this school year, its
+    ///   order was signed long ago, and no line waits for it.
+    func note(_ outbox: Outbox, sparingEarlierYearsOf admitted: Set<UUID> = [], in tx: borrowing Transaction) throws {
         let places = try PupilPlace.of(pupils, locking: false, in: tx).filter { $0 != before.changed[$0.personID]?.place }
         guard !places.isEmpty else { return }
         let ids = Array(Set(places.map(\.schoolID) + before.changed.values.map(\.place.schoolID)))
@@ -30,6 +32,11 @@ struct Movements: Sendable {
             guard let today = schools.first(where: { $0.0 == place.schoolID })?.2 else { continue }
             let unknown = PupilHistory(place: PupilPlace(personID: place.personID, schoolID: place.schoolID, hasLeft: true))
             after.changed[place.personID, default: unknown].explain(place, today: today, schools: names)
+            guard admitted.contains(place.personID) else { continue }
+            let stored: Set<UUID> = Set(before.changed[place.personID]?.lines.map(\.id) ?? [])
+            after.changed[place.personID]?.lines.removeAll {
+                !stored.contains($0.id) && $0.effectiveOn <= PupilDates.yearBegan(before: today)
+            }
         }
         try PupilHistories.enterInBook(places, in: tx)
         try Orders.write(after.changedLines, outbox, in: tx)

@@ -115,7 +115,7 @@ struct PersonPage: Page {
     init(
         _ visit: Visit, _ card: PersonCard, _ safety: PersonSafety, mayPassword: Bool,
         refusal: String? = nil, hasPortal: Bool = false,
-        isKept: Bool = true
+        isKept: Bool = true, admission: PupilAdmission? = nil
     ) {
         self.isKept = isKept
         section = isKept ? "people" : "orders"
@@ -124,12 +124,17 @@ struct PersonPage: Page {
         id = card.id
         name = card.name.full
         what = visit.what(card.kind, className: card.className, roles: card.roles)
+        // A first stay that began in an earlier year says when he came to the school, not to this class.
+        let summer: Day = PupilDates.yearBegan(before: visit.today) - 92
+        let inClassSince: Day? = card.since.flatMap { $0 == admission?.day && $0 < summer ? nil : $0 }
         let facts: [(String, String?)] = [
             (visit.tr("School"), safety.roles.isEmpty ? card.schoolName : nil),
             (visit.tr("Former names"), card.formerNames.isEmpty ? nil : card.formerNames.joined(separator: ", ")),
             (visit.tr("Number in the lists"), card.rosterNumber),
             (visit.tr("Born"), card.birthDate.map { visit.format.date($0, thisYear: 0) }),
-            (visit.tr("In the class since"), card.since.map { visit.format.date($0, thisYear: 0) }),
+            (visit.tr("At the school since"), admission?.day.map { visit.format.date($0, thisYear: 0) }),
+            (visit.tr("In the class since"), inClassSince.map { visit.format.date($0, thisYear: 0) }),
+            (visit.tr("Home address"), admission?.address),
             (visit.tr("Account number"), isKept ? card.accountNumber.map(AccountNumber.spaced) : nil),
             (visit.tr("Pupil code"), isKept ? card.pupilCode : nil),
         ]

@@ -111,7 +111,8 @@ struct PeopleRoutes: Sendable {
         guard let own, try !SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx).contains(own) else { return nil }
         guard let card = try PersonCard.read(id, at: [own], in: tx) else { throw Problem.notFound }
         let safety: PersonSafety = try PersonSafety.read(id, for: viewer, in: tx)
-        var page: PersonPage = PersonPage(visit, card, safety, mayPassword: false, isKept: false)
+        let admission: PupilAdmission? = try PupilAdmission(of: id, at: [own], in: tx)
+        var page: PersonPage = PersonPage(visit, card, safety, mayPassword: false, isKept: false, admission: admission)
         page.orders = try PupilOrders(of: id, at: [own], visit, in: tx)
         return page
     }
@@ -128,6 +129,10 @@ struct PeopleRoutes: Sendable {
             return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction))
         }
         guard let (card, obstacle, safety, orders) = found else { throw Problem.notFound }
+        let admission: PupilAdmission? = try await cabinet.database.read { tx in
+            guard card.kind == .pupil else { return nil }
+            return try PupilAdmission(of: id, at: SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx), in: tx)
+        }
         let mayPassword = obstacle == nil && id != viewer
         let shared =
             obstacle == .shared && card.login != nil
@@ -141,7 +146,7 @@ struct PeopleRoutes: Sendable {
             ) : nil
         var page = PersonPage(
             visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal,
-            hasPortal: cabinet.snils != nil && obstacle == nil)
+            hasPortal: cabinet.snils != nil && obstacle == nil, admission: admission)
         page.orders = orders
         return page
     }

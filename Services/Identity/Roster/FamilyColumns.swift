@@ -63,6 +63,8 @@ struct FamilyColumns {
                 }
                 continue
             }
+            // Its cells say whose each number is.
+            if field == .phone, adults.count > 1, Self.namesOwners(column.examples) { continue }
             let lacking = adults.filter { !filled.contains($0.key(field)) }
             let isContact = field == .phone || field == .email
             let isOfAdults = orphan != nil || field == .relation || !namesChild
@@ -86,6 +88,10 @@ struct FamilyColumns {
 
     private static let child = Set(RosterKind.pupil.map(\.folded))
 
+    private static func namesOwners(_ cells: [String]) -> Bool {
+        !cells.isEmpty && cells.allSatisfy { NamedPhones($0) != nil }
+    }
+
     /// Returns the meanings, by title, that the school chose for columns of its lists of pupils and of parents.
     private static func saidOfOtherLists(_ file: TableFile, _ names: ColumnNames) -> [String: String] {
         let parents = names.said(of: RosterKind.guardians.table).mapValues { ofGuardians[$0] ?? $0 }
@@ -98,7 +104,7 @@ struct FamilyColumns {
 
     /// Whether a table says no more than a list of parents does: one parent, and of the child only who it is.
     func isOfParentsOnly(_ table: Table) -> Bool {
-        !isAnswered && doubts.isEmpty
-            && table.places.keys.allSatisfy { $0.hasPrefix("parent_") || ["school", "class", "pupil_number", "full_name"].contains($0) }
+        let ofChild: [String] = ["school", "class", "pupil_number", "full_name", "address"]
+        return !isAnswered && doubts.isEmpty && table.places.keys.allSatisfy { $0.hasPrefix("parent_") || ofChild.contains($0) }
     }
 }

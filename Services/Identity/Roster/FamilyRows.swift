@@ -15,23 +15,35 @@ struct FamilyRows {
     /// Each child's index in ``pupils``, keyed by school and child key.
     private var places: [[String]: Int] = [:]
 
-    init(_ table: Table, today: Day) {
+    static let phoneColumns: [String] = ["pupil_phone"] + AdultColumns.allCases.map { $0.key(.phone) }
+
+    /// - Parameter typed: by line. A birth date enters the child of its row, whatever the list is.
+    init(_ table: Table, today: Day, typed: [Int: TypedCells] = [:]) {
         self.table = table
         names = RowNames(table)
         let entersChildren = table.places["birth_date"] != nil
         for key in ["pupil_phone", "pupil_email"] {
-            table.skip(key, why: Sentence("Lists keep the contacts of adults only, and this is no adult's."), in: &account)
+            guard let place = table.places[key] else { continue }
+            account.skip(
+                column: table.header[place], at: place, values: table.rows.map { $0[key] }.filter { NamedPhones($0) == nil },
+                why: Sentence("Lists keep the contacts of adults only, and this is no adult's."))
         }
         table.skip("relation", why: Sentence("It is not clear of which adult this is said."), in: &account)
-        if !entersChildren {
-            table.skip("gender", why: Sentence("Without birth dates the list changes nothing about the children."), in: &account)
+        let known: [Table.Row] = entersChildren ? [] : table.rows.filter { typed[$0.line]?.birthDate == nil }
+        for key in ["gender", "admitted_on", "address"] {
+            guard let place = table.places[key] else { continue }
+            account.skip(
+                column: table.header[place], at: place, values: known.map { $0[key] },
+                why: Sentence("Without birth dates the list changes nothing about the children."))
         }
         for row in table.rows {
             do {
-                let child: GuardianLine.Child = entersChildren ? .line(try enterChild(of: row, today: today)) : try Self.knownChild(of: row)
+                let enters: Bool = entersChildren || typed[row.line]?.birthDate != nil
+                let child: GuardianLine.Child =
+                    enters ? .line(try enterChild(of: row, today: today, typed: typed[row.line])) : try Self.knownChild(of: row)
                 let before = guardians.count + bad.count
                 for adult in AdultColumns.allCases { read(adult, in: row, of: child) }
-                if !entersChildren, guardians.count + bad.count == before {
+                if !enters, guardians.count + bad.count == before {
                     account.skip(table.place(ofLine: row.line), cells: row.cells, why: Sentence("It names no adult."))
                 }
             } catch {
@@ -41,14 +53,14 @@ struct FamilyRows {
     }
 
     /// Adds the row's child once, and returns the number of its first row: a list may repeat it for each adult.
-    private mutating func enterChild(of row: Table.Row, today: Day) throws -> Int {
-        let child = try PupilLine(row, today: today)
+    private mutating func enterChild(of row: Table.Row, today: Day, typed: TypedCells?) throws -> Int {
+        let child = try PupilLine(row, today: today, typed: typed)
         guard let first = places[[child.school, child.key]].map({ pupils[$0] }) else {
             places[[child.school, child.key]] = pupils.count
             pupils.append(Roster.Line(content: child, file: table.name, number: row.line, rows: names))
             return row.line
         }
-        guard first.content == child else { throw LineRefused("the same as line %@: %@", first.row, child.key) }
+        guard first.content.fingerprint == child.fingerprint else { throw LineRefused("the same as line %@: %@", first.row, child.key) }
         if child.person.number.isEmpty, row.continued.isDisjoint(with: ["full_name", "surname"]) {
             account.guess(
                 Sentence(
@@ -67,10 +79,12 @@ struct FamilyRows {
     private mutating func read(_ adult: AdultColumns, in row: Table.Row, of child: GuardianLine.Child) {
         do {
             guard let person = try adult.person(in: row) else {
-                let cells = AdultColumns.Field.allCases.map { row[adult.key($0)] }
+                let cells = AdultColumns.Field.allCases.map { row[adult.key($0)] }.filter { NamedPhones($0) == nil }
                 return account.skip(table.place(ofLine: row.line), cells: cells, why: Sentence("No adult's name stands beside this."))
             }
-            let contact = try RosterContact(row, phone: adult.key(.phone), email: adult.key(.email))
+            let owner: NamedPhones.Owner = NamedPhones.Owner(relation: adult.relation(in: row), gender: person.gender)
+            let contact = try RosterContact(
+                row, phone: adult.key(.phone), email: adult.key(.email), of: owner, orIn: Self.phoneColumns)
             var line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)
             (line.school, line.childsClass) = (row["school"], ClassName(row["class"]))
             guardians.append(Roster.Line(content: line, file: table.name, number: row.line, rows: names))

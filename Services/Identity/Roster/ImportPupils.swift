@@ -56,7 +56,13 @@ struct ImportPupils: Sendable {
         }
         let numbers = try Self.newNumbers(placed.count, in: transaction)
         let firstDays = try PupilDates.ofNewcomers(to: placed.map(\.2), in: transaction)
-        let movements = try Movements(of: placed.map(\.0), in: transaction)
+        let taken: Set<String> = Set(entries.map(\.number))
+        let listed: [(UUID, PupilLine)] = good.compactMap { line in
+            taken.contains(line.person.number) ? people.ids[line.person.number].map { ($0, line) } : nil
+        }
+        let past: PupilsPast = PupilsPast(school: school, pupils: Dictionary(listed) { first, _ in first })
+        let dated: [UUID] = listed.filter { $0.1.admittedOn != nil }.map(\.0)
+        let movements = try Movements(of: Array(Set(placed.map(\.0) + dated)), in: transaction)
         let moved = try transaction.rows(
             """
             insert into pupil as u (person_id, school_id, class_id, account_number, pupil_code, since_on)
@@ -70,16 +76,24 @@ struct ImportPupils: Sendable {
             as: UUID.self)
         for pupil in moved { _ = try PupilDates(of: pupil).begin(firstDay, in: transaction) }
 
-        step.report.pupils.added = people.added.count
-        step.report.pupils.changed = people.changed.count
-        step.report.pupils.unchanged = entries.count - people.touched.count
-        step.trace = ImportTrace(added: Array(people.added), changed: Array(people.changed))
+        let admitted: PupilsPast.Outcome = try past.admit(in: transaction)
+        step.guesses = admitted.guesses
+        if placed.contains(where: { people.added.contains($0.0) && firstDays[$0.2] != nil && past.pupils[$0.0]?.admittedOn == nil }) {
+            step.guesses.append(Sentence("New pupils without a day of admission count from today, if their class had pupils before."))
+        }
+
         var touched = TouchedPeople()
         touched.people = people.touched
-        touched.pupils = Set(moved + renumbered)
+        touched.pupils = Set(moved + renumbered + admitted.changed)
         touched.rights = people.touched
         try touched.publish(to: outbox, in: transaction)
-        try movements.note(outbox, in: transaction)
+        try movements.note(outbox, sparingEarlierYearsOf: Set(admitted.changed), in: transaction)
+        let changed: Set<UUID> = people.changed.union(admitted.changed + (try past.writeAddresses(in: transaction)))
+            .subtracting(people.added)
+        step.report.pupils.added = people.added.count
+        step.report.pupils.changed = changed.count
+        step.report.pupils.unchanged = entries.count - people.added.count - changed.count
+        step.trace = ImportTrace(added: Array(people.added), changed: Array(changed))
         return step
     }
 

@@ -26,13 +26,26 @@ struct PhoneCell {
 }
 
 extension CellAccount {
-    /// Reports as skipped every phone number after the first in a cell.
-    mutating func noteFurtherPhones(in table: Table) {
-        let keys: [String] = ["phone"] + AdultColumns.allCases.map { $0.key(.phone) }
+    /// Reports as skipped the phone numbers of a cell that nobody gets.
+    ///
+    /// - Parameter adults: the parents who were read from the table.
+    mutating func noteFurtherPhones(in table: Table, beside adults: ArraySlice<Roster.Line<GuardianLine>>) {
+        let keys: [String] = ["phone"] + FamilyRows.phoneColumns
+        let byLine: [Int: [Roster.Line<GuardianLine>]] = Dictionary(grouping: adults, by: \.number)
         let why = Sentence("Only the first phone number of a cell is stored.")
         for key in keys where table.places[key] != nil {
             for row in table.rows {
-                guard let phones = PhoneCell.read(row[key]), !phones.others.isEmpty else { continue }
+                if let named = NamedPhones(row[key]) {
+                    let given: [String] = (byLine[row.line] ?? []).compactMap(\.content.contact.phone)
+                    let left: [String] = named.phones.map(\.number.text).filter { !given.contains($0) }
+                    let unowned: Sentence = Sentence("The row has no adult whom this number is said of, or who lacks one.")
+                    skip(table.place(ofLine: row.line), cells: left.map(PhoneNumber.spaced), why: unowned)
+                    if left.count < named.phones.count {
+                        guess(Sentence("Where a cell says whose each number is, each parent gets his or her own."))
+                    }
+                    continue
+                }
+                guard key != "pupil_phone", let phones = PhoneCell.read(row[key]), !phones.others.isEmpty else { continue }
                 skip(table.place(ofLine: row.line), cells: [phones.others], why: why)
             }
         }

@@ -36,6 +36,19 @@ extension CellAccount {
         if !numbers.contains(where: { $0.isEmpty || DoubtfulParents.isCount($0) }) { table.skip("class", why: why, in: &self) }
     }
 
+    /// Names the days of admission and the addresses that the pupils' lines have not taken.
+    mutating func notePast(of pupils: ArraySlice<Roster.Line<PupilLine>>, in table: Table) {
+        guard table.places["admitted_on"] != nil || table.places["address"] != nil else { return }
+        let lines: [Int: PupilLine] = Dictionary(pupils.map { ($0.number, $0.content) }) { first, _ in first }
+        let noDay: Sentence = Sentence("This is no day of admission that has passed. The pupil is taken without it.")
+        let noAddress: Sentence = Sentence("This is no home address, or too long a one. The pupil is taken without it.")
+        for row in table.rows {
+            guard let line = lines[row.line] else { continue }
+            if line.admittedOn == nil { skip(table.place(ofLine: row.line), cells: [row["admitted_on"]], why: noDay) }
+            if line.address == nil { skip(table.place(ofLine: row.line), cells: [row["address"]], why: noAddress) }
+        }
+    }
+
     mutating func noteGenders(of people: [RosterPerson]) {
         for person in people where person.isGenderGuessed {
             if person.name.patronymic.flatMap({ Gender(patronymic: $0) }) != nil {

@@ -37,6 +37,10 @@ struct Roster: Sendable {
     private(set) var isOneRoster = false
     /// The roles that the school has chosen for unknown posts, by `RoleTitle.key(of:)`.
     private(set) var posts: [String: Role] = [:]
+    /// What was typed into the preview for the pupils' rows, by line.
+    private(set) var typed: [Int: TypedCells] = [:]
+    /// Whether it was read as ``RosterKind/classList``.
+    private(set) var isClassList: Bool = false
     /// The latest day that it is anywhere, after which nobody was born.
     private let today = SchoolZone.moscow.day(of: Date()) + 1
 
@@ -84,10 +88,20 @@ struct Roster: Sendable {
     ///   - posts: the roles that its school has chosen for unknown posts.
     /// - Throws: `FileRefused`.
     init(
-        _ file: TableFile, as kinds: [RosterKind], names: ColumnNames = ColumnNames(), posts: [String: Role] = [:]
+        _ file: TableFile, as kinds: [RosterKind], names: ColumnNames = ColumnNames(), posts: [String: Role] = [:],
+        typed: [Int: TypedCells] = [:]
     ) throws(FileRefused) {
         self.posts = posts
-        try read(file, as: kinds, names)
+        self.typed = typed
+        do throws(FileRefused) { try read(file, as: kinds, names) } catch {
+            let kind: TableKind = names.callsColumns(of: RosterKind.classList)
+            guard kinds.contains(.pupils), !error.isTooLarge, let table = try? Table(file, as: [kind]) else { throw error }
+            isClassList = true
+            // Days under a strange title may be the birth dates, and the page asks about them.
+            let strange: [FileColumns.Column] = FileColumns(of: file, as: kind)?.columns.filter { $0.meaning == nil } ?? []
+            hasDoubts = strange.contains { $0.examples.contains { (try? WrittenDay($0)) != nil } }
+            read(table)
+        }
     }
 
     /// Reads a ZIP of OneRoster for a school that knows some of its people already.
@@ -103,10 +117,17 @@ struct Roster: Sendable {
     ) throws(FileRefused) {
         func kind(_ kind: RosterKind) -> TableKind { names.callsColumns(of: kind.table) }
         guard kinds.contains(.families), let columns = FamilyColumns(file, names: names) else {
-            return read(try Table(file, as: kinds.filter { $0 != .families }.map(kind)))
+            // Lists of staff have birth dates and addresses too, and may then fill more of the pupils' columns.
+            let ofPupils: FileColumns? = FileColumns(of: file, as: kind(.pupils))
+            let isOfStaff: Bool =
+                kinds.contains(.staff) && ofPupils?.columns.contains { $0.meaning == "class" } != true
+                && FileColumns(of: file, as: kind(.staff))?.missing.isEmpty == true
+            return read(try Table(file, as: kinds.filter { $0 != .families && ($0 != .pupils || !isOfStaff) }.map(kind)))
         }
         var table = try Table(file, as: [columns.kind])
-        if columns.isOfParentsOnly(table), let parents = try? Table(file, as: [kind(.guardians)]) { return read(parents) }
+        if typed.isEmpty, columns.isOfParentsOnly(table), let parents = try? Table(file, as: [kind(.guardians)]) {
+            return read(parents)
+        }
         for sentence in columns.doubts + columns.guesses { table.account.guess(sentence) }
         if !columns.doubts.isEmpty { hasDoubts = true }
         read(table)
@@ -125,12 +146,13 @@ struct Roster: Sendable {
         switch kind {
         case .schools: schools += lines(table, { [try SchoolLine($0)] }, key: \.code)
         case .classes: classes += lines(table, { [try ClassLine($0)] }) { "\($0.school) \($0.name)" }
-        case .pupils: pupils += lines(table, { [try PupilLine($0, today: today)] }, key: \.key)
+        case .pupils:
+            pupils += lines(table, { [typed] in [try PupilLine($0, today: today, typed: typed[$0.line])] }, key: \.key)
         case .guardians:
             guardians += lines(table, { [try GuardianLine($0)] }, key: \.key)
             accounted.account.noteColumnsOfChildren(in: table)
         case .families:
-            let rows = FamilyRows(table, today: today)
+            let rows = FamilyRows(table, today: today, typed: typed)
             (pupils, guardians, bad) = (pupils + rows.pupils, guardians + rows.guardians, bad + rows.bad)
             accounted.account.add(rows.account)
         case .staff:
@@ -139,7 +161,8 @@ struct Roster: Sendable {
             }
         case .contacts: contacts += lines(table, { [try SchoolContactLine($0)] }) { $0.school + $0.contact.question + $0.contact.name }
         }
-        accounted.account.noteFurtherPhones(in: table)
+        accounted.account.noteFurtherPhones(in: table, beside: guardians[before.guardians...])
+        accounted.account.notePast(of: pupils[before.pupils...], in: table)
         let (children, adults) = (pupils[before.pupils...].map(\.content), guardians[before.guardians...].map(\.content))
         accounted.account.noteGenders(of: children.map(\.person) + adults.map(\.person) + staff[before.staff...].map(\.content.person))
         accounted.account.noteOddities(children, adults, today: today)

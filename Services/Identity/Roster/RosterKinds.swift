@@ -46,7 +46,7 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
             school, Column("class", "класс", "класс/группа", "наименование класса", "класс обучения", value: .className, isBlockwise: true),
             Column(
                 "pupil_number",
-                titles: titles(["номер", "личный номер", "код"], of: pupil, alone: true) + [
+                titles: titles(["номер", "личный номер", "код", "идентификатор"], of: pupil, alone: true) + [
                     "номер личного дела", "№ личного дела", "табельный номер", "id",
                 ],
                 value: .number),
@@ -62,7 +62,27 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
                     "дата рожд.", "date of birth", "birthday",
                 ],
                 value: .day, isRequired: true),
+            Column(
+                "admitted_on", "дата зачисления", "дата зачисления в ОО", "дата поступления", "дата поступления в школу",
+                "дата прибытия", "дата приёма в школу", "зачислен", value: .day),
+            Column(
+                "address",
+                titles: titles(
+                    [
+                        "домашний адрес", "адрес", "адрес проживания", "адрес места жительства", "место жительства",
+                        "фактический адрес", "адрес фактического проживания",
+                    ], of: pupil, alone: true), value: .line),
         ])
+
+    /// A list of pupils that has classes but no birth dates. Only a page takes it, because its preview asks for them.
+    static let classList: TableKind = TableKind(
+        "pupils",
+        ofPupils.columns.map { column in
+            Column(
+                column.key, titles: column.titles, value: column.value,
+                isRequired: column.key == "class" || column.isRequired && column.key != "birth_date", gives: column.gives,
+                isBlockwise: column.isBlockwise)
+        })
 
     /// A child and its adults in one row. The child may be named by its number alone, and needs no birth date if it is there already.
     private static let ofFamilies = TableKind(
@@ -87,7 +107,8 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
         [
             school,
             Column(
-                "pupil_number", titles: titles(["номер", "личный номер", "код"], of: pupil, alone: false), value: .number, isRequired: true),
+                "pupil_number", titles: titles(["номер", "личный номер", "код", "идентификатор"], of: pupil, alone: false),
+                value: .number, isRequired: true),
             Column(
                 "pupil_name", titles: titles(name, of: pupil, alone: false) + ["ребёнок", "ученик", "обучающийся", "учащийся"],
                 value: .line,

@@ -64,19 +64,22 @@ struct RosterPerson: Equatable, Sendable {
         self.gender = gender
     }
 
-    /// - Parameter surname: another column in which it may stand.
-    init(_ row: Table.Row, number column: String, surname other: String = "surname") throws {
+    /// - Parameters:
+    ///   - surname: another column in which it may stand.
+    ///   - typed: the gender for a row that has none.
+    init(_ row: Table.Row, number column: String, surname other: String = "surname", typed: Gender? = nil) throws {
         if let why = row.refusal(of: column) { throw LineRefused(why, at: column) }
         if let why = row.refusal(of: "surname") { throw LineRefused(why, at: "surname") }
         let name = PersonName(
             surname: row[other].isEmpty ? try row.required("surname") : row[other], given: try row.required("given_name"), patronymic: row["patronymic"])
-        try self.init(number: row[column], name: name, in: row, gender: "gender", relation: column == "guardian_number" ? row["relation"] : "")
+        let relation: String = column == "guardian_number" ? row["relation"] : ""
+        try self.init(number: row[column], name: name, in: row, gender: "gender", relation: relation, typed: typed)
     }
 
     /// - Parameters:
     ///   - column: of the gender.
     ///   - relation: of an adult to a child.
-    init(number: String, name: PersonName, in row: Table.Row, gender column: String, relation: String) throws {
+    init(number: String, name: PersonName, in row: Table.Row, gender column: String, relation: String, typed: Gender? = nil) throws {
         if let fault = NameRule.fault(of: name) { throw LineRefused(fault.text) }
         self.number = number
         self.name = name
@@ -85,11 +88,11 @@ struct RosterPerson: Equatable, Sendable {
         case "m": gender = .male
         case "":
             let (byName, byRelation) = (Gender(toldBy: name), Gender(relation: relation))
-            guard let told = byName ?? byRelation else {
+            guard let told = typed ?? byName ?? byRelation else {
                 throw LineRefused("The name does not say whether it is a woman or a man: write f or m.", at: column)
             }
             gender = told
-            isGenderGuessed = byRelation != told
+            isGenderGuessed = typed == nil && byRelation != told
         default: throw LineRefused("Write f for a woman or a girl, m for a man or a boy.", at: column)
         }
     }
@@ -108,8 +111,19 @@ struct RosterContact: Equatable, Sendable {
         self.email = email
     }
 
-    init(_ row: Table.Row, phone phoneColumn: String = "phone", email emailColumn: String = "email") throws {
-        if row[phoneColumn].isEmpty {
+    /// - Parameters:
+    ///   - owner: who the adult is to the child, for a cell that says whose each number is.
+    ///   - shared: further columns in which such a cell may have the adult's number.
+    init(
+        _ row: Table.Row, phone phoneColumn: String = "phone", email emailColumn: String = "email",
+        of owner: NamedPhones.Owner? = nil, orIn shared: [String] = []
+    ) throws {
+        let named: NamedPhones? = owner == nil ? nil : NamedPhones(row[phoneColumn])
+        if let owner, named != nil || row[phoneColumn].isEmpty {
+            let cells: [NamedPhones] = ([phoneColumn] + shared).compactMap { NamedPhones(row[$0]) }
+            let unnamed: PhoneNumber? = named?.phones.first.flatMap { $0.owner == nil ? $0.number : nil }
+            phone = (cells.compactMap { $0.number(of: owner) }.first ?? unnamed)?.text
+        } else if row[phoneColumn].isEmpty {
             phone = nil
         } else {
             guard let number = PhoneCell.read(row[phoneColumn])?.first else { throw row.noPhone(at: phoneColumn) }
@@ -152,6 +166,15 @@ struct PupilLine: Equatable, Sendable {
     let className: ClassName
     var person: RosterPerson
     let birthDate: Day
+    /// The day of admission to the school. Like the address it is no part of the ``fingerprint``: many lists lack both.
+    private(set) var admittedOn: Day?
+    private(set) var address: String?
+
+    static let longestAddress: Int = 300
+    static let noBirthDate: String = "No pupil was born on this day: check the year."
+
+    /// A spreadsheet puts this year behind a day that was typed without one.
+    static func isBirthDate(_ day: Day, today: Day) -> Bool { (3..<100).contains(today.year - day.year) }
 
     init(school: String, className: ClassName, person: RosterPerson, birthDate: Day) {
         self.school = school
@@ -160,19 +183,20 @@ struct PupilLine: Equatable, Sendable {
         self.birthDate = birthDate
     }
 
-    init(_ row: Table.Row, today: Day) throws {
+    init(_ row: Table.Row, today: Day, typed: TypedCells? = nil) throws {
         school = row["school"]
         className = try row.className("class")
-        person = try RosterPerson(row, number: "pupil_number")
-        _ = try row.required("birth_date")
-        guard let day = Day(row["birth_date"]) else {
+        person = try RosterPerson(row, number: "pupil_number", typed: typed?.gender)
+        let added: Day? = row["birth_date"].isEmpty ? typed?.birthDate : nil
+        guard let day = try added ?? Day(row.required("birth_date")) else {
             throw LineRefused(row.refusal(of: "birth_date") ?? Sentence("This is no day: write it like 14.05.2013."), at: "birth_date")
         }
-        // A spreadsheet puts this year behind a day that was typed without one.
-        guard (3..<100).contains(today.year - day.year) else {
-            throw LineRefused("No pupil was born on this day: check the year.", at: "birth_date")
-        }
+        guard Self.isBirthDate(day, today: today) else { throw LineRefused(Self.noBirthDate, at: "birth_date") }
         birthDate = day
+        admittedOn = Day(row["admitted_on"]).flatMap { $0.year - day.year >= 3 && $0 <= today ? $0 : nil }
+        let written: String = row["address"]
+        let isAddress: Bool = written.contains(where: \.isLetter) && !written.contains("@") && written.canBeKept
+        address = isAddress && written.count <= Self.longestAddress ? written : nil
     }
 
     var fingerprint: String { "\(person.fingerprint)|\(birthDate)|\(school)|\(className.grade)\(className.letter)" }
@@ -222,10 +246,10 @@ struct GuardianLine: Equatable, Sendable {
     }
 
     init(_ row: Table.Row) throws {
-        self.init(
-            child: try Child(row, name: PersonName(written: row["pupil_name"]), column: "pupil_name"),
-            person: try RosterPerson(row, number: "guardian_number", surname: "guardian_surname"), relation: row["relation"],
-            contact: try RosterContact(row))
+        let child: Child = try Child(row, name: PersonName(written: row["pupil_name"]), column: "pupil_name")
+        let person: RosterPerson = try RosterPerson(row, number: "guardian_number", surname: "guardian_surname")
+        let owner: NamedPhones.Owner = NamedPhones.Owner(relation: row["relation"], gender: person.gender)
+        self.init(child: child, person: person, relation: row["relation"], contact: try RosterContact(row, of: owner))
         (school, childsClass) = (row["school"], ClassName(row["class"]))
     }
 

@@ -115,6 +115,10 @@ struct WhoIsMeant: Sendable {
 
     // MARK: Guardians
 
+    /// A page that finds this refusal in the report asks for the child's birth date.
+    static let noSuchPupil: String =
+        "there is no pupil %@: check the name, or bring the child first, in a list with birth dates"
+
     /// - Parameter pupils: the lines that have entered children, with their numbers.
     func guardians(
         _ lines: [Roster.Line<GuardianLine>], beside pupils: [Roster.Line<PupilLine>], in transaction: borrowing Transaction
@@ -184,8 +188,7 @@ struct WhoIsMeant: Sendable {
                 guard found.count == 1, let number = found.first else {
                     understood.bad.append(
                         found.isEmpty
-                            ? line.refused(
-                                "there is no pupil %@: check the name, or bring the child first, in a list with birth dates", name.listed)
+                            ? line.refused(Self.noSuchPupil, name.listed)
                             : className == nil
                                 ? line.refused(
                                     "several pupils are called %@: write the class or the number", name.listed)

@@ -9,11 +9,16 @@ struct ListRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let importer: PeopleImporter = PeopleImporter(database: cabinet.database, outbox: cabinet.outbox)
-        // Before the importer's own routes, which mark it as heavy with them.
+        // Before the importer's own routes, which mark these as heavy with them.
         book.post(
             "/identity/schools/{school}/lists/{upload}/posts", .administer, about: .school(parameter: "school"),
             inputs: UnknownPosts.role
         ) { try await importer.choosePosts($0) }
+        book.form(
+            "/identity/schools/{school}/lists/{upload}/missing", .managePeople, about: .school(parameter: "school"),
+            inputs: MissingCells.fields,
+            again: { try await importer.preview(of: importer.upload(namedBy: $0), $0, errors: $1) }
+        ) { try await importer.complete($0) }
         importer.addRoutes(to: &book, pages)
         for kind in ExampleList.kinds {
             book.file(

@@ -96,7 +96,7 @@ struct ListPage: Page {
     struct Person: Encodable, Sendable {
         let name: String
         let what: String
-        /// Sex, number, phone and e-mail.
+        /// Sex, number, day of admission, address, phone and e-mail.
         var details: String?
     }
 
@@ -185,6 +185,8 @@ struct ListPage: Page {
     let mayTake: Bool
     /// The question about posts that no role is known for; only for a reader who gives roles.
     let posts: UnknownPosts.Question?
+    /// The question about birth dates and sexes that the pupils' rows lack.
+    var missing: MissingCells.Question?
     /// Whether the reader's menu may be from before the school had classes.
     let hasOldMenu: Bool
 
@@ -314,7 +316,9 @@ extension Visit {
         }
         func details(_ person: ListedPerson) -> String {
             let sex = person.gender.map { $0 == .female ? tr("sex: female") : tr("sex: male") }
-            return ([sex, person.number.map { "№\u{a0}\($0)" }].compactMap(\.self) + person.contact.shown).joined(separator: " · ")
+            let admitted: String? = person.admittedOn.map { tr("at the school since %@", format.date($0, thisYear: 0)) }
+            let own: [String?] = [sex, person.number.map { "№\u{a0}\($0)" }, admitted, person.address]
+            return (own.compactMap(\.self) + person.contact.shown).joined(separator: " · ")
         }
         func more(_ all: Int, _ shown: Int) -> String? { all > shown ? tr("and %@ more", all - shown) : nil }
         let sums = [tried.report.pupils, tried.report.guardians, tried.report.staff]

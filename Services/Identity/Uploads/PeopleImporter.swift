@@ -63,9 +63,18 @@ struct PeopleImporter: TableImporter {
         let progress = try await progress(of: upload, visit)
         var tried: TriedList?
         if upload.outcome == nil, progress.loading == nil { tried = try await self.tried(upload, roster, visit) }
-        return ListPage(
-            visit, school: try await school(visit), upload, roster, tried: tried, loading: progress.loading,
-            alarm: progress.failure, form: try await FormRenderer(for: visit, errors: errors))
+        let school: (id: UUID, name: String) = try await school(visit)
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        var page: ListPage = ListPage(
+            visit, school: school, upload, roster, tried: tried, loading: progress.loading, alarm: progress.failure, form: form)
+        if let tried {
+            let address: String = Routes.address("/identity/schools/{school}/lists/{upload}/missing", school.id, upload.id)
+            // A refused form that loads the list has none of these fields, and would show them empty.
+            let isOwn: Bool = form.reader.map(MissingCells.isAnswered) ?? false
+            page.missing = MissingCells(in: roster, refusing: tried.report.badLines)
+                .question(sentTo: address, isOwn ? form : FormRenderer(for: visit, typed: nil), visit)
+        }
+        return page
     }
 
     func load(_ upload: ListUpload, _ visit: Visit) async throws -> Answer {
@@ -107,18 +116,34 @@ struct PeopleImporter: TableImporter {
     /// Stores what the unknown posts of an upload mean, and leads back to its preview.
     func choosePosts(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
-        let id: UUID = try visit.uuid("upload")
-        let owner: ImportOwner = try await owner(visit)
-        guard let upload: ListUpload = try await database.read({ try find(id, of: owner, in: $0) }) else {
-            throw Problem.notFound
-        }
+        let upload: ListUpload = try await upload(namedBy: visit)
         let reader: FormReader = try await visit.formReader()
         // A file whose columns are not chosen yet has no posts, and its preview leads to that question.
         if upload.outcome == nil, let roster: Roster = try await readableRoster(upload, visit) {
             let posts: UnknownPosts = UnknownPosts(in: roster, at: school)
             try await database.transaction { try posts.store(reader, in: $0) }
         }
-        return .seeOther(endpoint.address(of: id, at: school))
+        return .seeOther(endpoint.address(of: upload.id, at: school))
+    }
+
+    /// Stores the birth dates and sexes that were typed for an upload, and leads back to its preview.
+    func complete(_ visit: Visit) async throws -> Answer {
+        let upload: ListUpload = try await upload(namedBy: visit)
+        let reader: FormReader = try await visit.formReader()
+        if let roster: Roster = try await readableRoster(upload, visit) {
+            try await database.transaction { try MissingCells.store(reader, for: upload.id, roster, visit, in: $0) }
+        }
+        return .seeOther(endpoint.address(of: upload.id, at: try visit.uuid("school")))
+    }
+
+    /// Returns the upload that the path names, if it is this school's.
+    func upload(namedBy visit: Visit) async throws -> ListUpload {
+        let id: UUID = try visit.uuid("upload")
+        let owner: ImportOwner = try await owner(visit)
+        guard let upload: ListUpload = try await database.read({ try find(id, of: owner, in: $0) }) else {
+            throw Problem.notFound
+        }
+        return upload
     }
 
     private func readableRoster(_ upload: ListUpload, _ visit: Visit) async throws -> Roster? {
@@ -167,16 +192,18 @@ struct PeopleImporter: TableImporter {
         let file = try await TableFile.read(upload.content, name: upload.fileName)
         let school: UUID = try visit.uuid("school")
         let posts: [String: Role] = try await database.read { try UnknownPosts.chosen(at: school, in: $0) }
-        return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit), posts: posts)
+        let typed: [Int: TypedCells] = try await database.read { try MissingCells.typed(for: upload.id, in: $0) }
+        return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit), posts: posts, typed: typed)
     }
 
     private static func question(_ school: UUID, _ names: ColumnNames, about file: TableFile) -> ColumnQuestion {
         let family = FamilyColumns(file, names: names)
+        let read = try? Roster(file, as: ListUpload.kinds, names: names)
         let kinds = ListUpload.kinds.map { kind -> ColumnQuestion.Kind in
+            if kind == .pupils, read?.isClassList == true { return .init(RosterKind.classList, kind.title) }
             guard kind == .families, let family else { return .init(kind.table, kind.title) }
             return .init(family.unanswered, kind.title, doubts: family.doubts)
         }
-        let read = try? Roster(file, as: ListUpload.kinds, names: names)
         return ColumnQuestion(school: school, kinds: kinds, names: names, readAs: read?.tables.first?.kind.name)
     }
 

@@ -17,6 +17,8 @@ struct ListedPerson: Sendable, Equatable {
     let contact: RosterContact
     /// The person's number in the school's lists; nil if it was generated here.
     let number: String?
+    var admittedOn: Day?
+    var address: String?
 
     /// Returns the first `count` pupils, guardians and staff members each among `ids`, in name order.
     static func first(_ count: Int, of ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID] {
@@ -34,6 +36,8 @@ struct ListedPerson: Sendable, Equatable {
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter, p.gender, t.phone, t.email,
                 \(ListNumbers.number(at: [school])) as roster_number,
+                case when u.school_id = \(school) then \(PupilDates.admission) end as admitted_on,
+                (select b.address from book_entry b where b.person_id = p.id and b.school_id = \(school)) as address,
                 coalesce((select array_agg(distinct r.role order by r.role) from role_held r
                     where r.person_id = p.id and r.school_id = \(school) and not r.ended), '{}') as roles,
                 coalesce((select array_agg(c.surname || ' ' || c.given_name order by \(SQL.nameOrder(of: "c")))
@@ -48,7 +52,8 @@ struct ListedPerson: Sendable, Equatable {
                 name: row.name(), birthDate: row["birth_on"], className: row.optionalClassName(), roles: row.roles(),
                 children: row["children"], gender: row["gender", as: String?.self].flatMap(Gender.init(rawValue:)),
                 contact: RosterContact(phone: row["phone"], email: row["email"]),
-                number: row["roster_number", as: String?.self].flatMap { MadeNumber.isOne($0) ? nil : $0 })
+                number: row["roster_number", as: String?.self].flatMap { MadeNumber.isOne($0) ? nil : $0 },
+                admittedOn: row["admitted_on"], address: row["address"])
             return (try row["id", as: UUID.self], person)
         }
         return Dictionary(people, uniquingKeysWith: { first, _ in first })

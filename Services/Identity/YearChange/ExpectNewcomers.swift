@@ -17,6 +17,9 @@ struct ExpectNewcomers: Sendable {
     /// Whether parents are taken whom ``DoubtfulParents`` would hold back.
     var trustsNumbers: Bool = false
 
+    /// A page that finds this refusal in the report asks for the child's birth date.
+    static let noSuchChild: String = "This child is not among the newcomers, or several of them are called so."
+
     /// What became of the lines.
     struct Outcome: Sendable {
         var report: ImportRoster.Report
@@ -47,7 +50,7 @@ struct ExpectNewcomers: Sendable {
         var named = Set(places.values)
         for line in adults.lines + others.lines {
             guard let place = line.content.childsRow.flatMap({ places[$0] }) ?? Self.child(of: line.content, among: expected) else {
-                report.badLines.append(line.refused("This child is not among the newcomers, or several of them are called so."))
+                report.badLines.append(line.refused(Self.noSuchChild))
                 continue
             }
             Self.put(line.content, among: &expected[place].adults)

@@ -1,0 +1,8 @@
+import Events
+import Kernel
+
+/// What somebody has typed into the preview for a pupil's row. It fills empty cells only.
+struct TypedCells: Codable, Equatable, Sendable {
+    var birthDate: Day?
+    var gender: Gender?
+}
