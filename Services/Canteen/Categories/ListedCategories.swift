@@ -116,6 +116,11 @@ struct ListedCategories {
         // In a list of several blocks, the choice beside the file says nothing about the rows above the first.
         let hasBlocks: Bool = blocks.contains { if case .category = $0.verdict { true } else { false } }
         let unheaded: Sentence? = hasBlocks ? Sentence("No heading above this row names its category.") : nil
+        // «Всего многодетных: 12» may end a block or begin another.
+        for total in table.totals where WrittenCategory(total.cells.joined(separator: " ")).namesGround {
+            if let unheaded { blocks.append((total.line, .refused(unheaded))) }
+        }
+        blocks.sort { $0.line < $1.line }
         var next: Int = 0
         for row in children {
             while next < blocks.count, blocks[next].line < row.line { next += 1 }

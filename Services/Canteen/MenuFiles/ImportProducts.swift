@@ -47,9 +47,12 @@ struct ImportProducts: Sendable {
     func run(in transaction: borrowing Transaction) throws -> (changed: Int, bad: [ImportMenu.BadLine]) {
         var changed = 0
         let names = try Product.names(of: school, in: transaction)
+        let onSale: [Product] = try Product.all(of: school, in: transaction)
+        let groups: [String: String] = Dictionary(onSale.map { ($0.name.foldedLine, $0.group) }) { first, _ in first }
         for one in products {
+            let group: String = one.group.isEmpty ? groups[one.name.foldedLine] ?? "" : one.group
             let isChanged = try Product.put(
-                one.name, group: one.group, price: one.price, allergens: one.allergens, school: school, among: names, in: transaction)
+                one.name, group: group, price: one.price, allergens: one.allergens, school: school, among: names, in: transaction)
             if isChanged { changed += 1 }
         }
         return (changed, bad)

@@ -35,7 +35,8 @@ struct Movements: Sendable {
             guard admitted.contains(place.personID) else { continue }
             let stored: Set<UUID> = Set(before.changed[place.personID]?.lines.map(\.id) ?? [])
             after.changed[place.personID]?.lines.removeAll {
-                !stored.contains($0.id) && $0.effectiveOn <= PupilDates.yearBegan(before: today)
+                $0.kind == .enrolment && !stored.contains($0.id)
+                    && $0.effectiveOn <= min(today - 1, PupilDates.yearBegan(before: today))
             }
         }
         try PupilHistories.enterInBook(places, in: tx)

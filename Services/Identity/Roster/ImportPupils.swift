@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Tables
 
 /// A batch of `pupils.csv`: people with a place and, when they are new, with an account number and a pupil code.
 struct ImportPupils: Sendable {

@@ -13,6 +13,11 @@ struct PupilsPast {
         var guesses: [Sentence] = []
     }
 
+    private static let fromChange: String =
+        "Who was admitted before the change of year and is entered after it counts from its day, %@."
+    private static let recordsStand: String =
+        "Pupils who keep the day of admission that the school's records have, and not the list's: %@ (%@)."
+
     let school: UUID
     let pupils: [UUID: PupilLine]
 
@@ -22,22 +27,22 @@ struct PupilsPast {
         guard !ids.isEmpty else { return Outcome() }
         var outcome: Outcome = Outcome()
         var days: [Day] = []
+        var kept: [String] = []
         for stay in try FirstStay.of(ids, at: school, in: tx) {
             guard let line = pupils[stay.pupil], let listed = line.admittedOn, listed != stay.from else { continue }
-            let name: String = line.person.name.listed
             let day: Day = max(listed, stay.earliest ?? listed)
             guard stay.isOpen, day <= stay.until ?? day else {
-                outcome.guesses.append(
-                    Sentence("%@: the day of admission %@ is not taken, for the school's records say otherwise.", name, Self.shown(listed)))
+                kept.append(line.person.name.listed)
                 continue
             }
-            if day != listed {
-                outcome.guesses.append(
-                    Sentence("Who was admitted before the change of year and is entered after it counts from its day, %@.", Self.shown(day)))
-            }
+            if day != listed { outcome.guesses.append(Sentence(Self.fromChange, CellValue.day.shown(day.iso))) }
             guard day != stay.from else { continue }
             outcome.changed.append(stay.pupil)
             days.append(day)
+        }
+        if !kept.isEmpty {
+            let names: String = kept.sortedByName().prefix(3).joined(separator: ", ") + (kept.count > 3 ? " …" : "")
+            outcome.guesses.append(Sentence(Self.recordsStand, "\(kept.count)", names))
         }
         try tx.execute(
             """
@@ -67,8 +72,6 @@ struct PupilsPast {
             returning b.person_id
             """, as: UUID.self)
     }
-
-    private static func shown(_ day: Day) -> String { CellValue.day.shown(day.iso) }
 }
 
 /// A present pupil's first stay at his school.

@@ -97,9 +97,9 @@ struct Roster: Sendable {
             let kind: TableKind = names.callsColumns(of: RosterKind.classList)
             guard kinds.contains(.pupils), !error.isTooLarge, let table = try? Table(file, as: [kind]) else { throw error }
             isClassList = true
-            // Days under a strange title may be the birth dates, and the page asks about them.
+            // Days or words under a strange title may be the birth dates, or make it another kind of list.
             let strange: [FileColumns.Column] = FileColumns(of: file, as: kind)?.columns.filter { $0.meaning == nil } ?? []
-            hasDoubts = strange.contains { $0.examples.contains { (try? WrittenDay($0)) != nil } }
+            hasDoubts = strange.flatMap(\.examples).contains { $0.contains(where: \.isLetter) || (try? WrittenDay($0)) != nil }
             read(table)
         }
     }

@@ -11,7 +11,7 @@ extension ExpectNewcomers {
         func people(_ pupil: ExpectedPupil) -> [ListedPerson] {
             let child = ListedPerson(
                 name: pupil.name, birthDate: pupil.birthDate, className: pupil.className, roles: [], children: [], gender: pupil.gender,
-                contact: RosterContact(), number: pupil.number)
+                contact: RosterContact(), number: pupil.number, address: pupil.address)
             return [child]
                 + pupil.adults.map { adult in
                     ListedPerson(

@@ -30,6 +30,7 @@ struct ApplyYearChange {
         let unentered: [ExpectedPupil] = written.newcomers.filter { !$0.isEntered || $0.refusal != nil }
         try NewcomersAdults.enter(of: unentered, change, in: tx, outbox)
         try AwaitedPupils.keep(only: [], at: change.schoolID, now: now, in: tx, outbox)
+        try ExpectedPupil.writeAddresses(of: change, in: tx)
         try noteSteps(written, in: tx)
 
         let applied = YearChange.Applied(day: day, classes: written.classSteps, tally: YearTally(written.plan))

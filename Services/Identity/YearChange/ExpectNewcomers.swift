@@ -47,6 +47,9 @@ struct ExpectNewcomers: Sendable {
         DoubtfulParents(about: before).refuse(in: &others, isTrusted: trustsNumbers)
         report.badLines += adults.bad + others.bad
         report.note(adults.guesses)
+        if roster.tables.contains(where: { $0.places["admitted_on"] != nil }) {
+            report.note([Sentence("Newcomers are admitted by the order of the change of year, whatever day the list names.")])
+        }
         var named = Set(places.values)
         for line in adults.lines + others.lines {
             guard let place = line.content.childsRow.flatMap({ places[$0] }) ?? Self.child(of: line.content, among: expected) else {
@@ -117,12 +120,14 @@ struct ExpectNewcomers: Sendable {
         guard let known else {
             expected.append(
                 ExpectedPupil(
-                    number: number, name: person.name, gender: person.gender, birthDate: line.birthDate, className: line.className))
+                    number: number, name: person.name, gender: person.gender, birthDate: line.birthDate, className: line.className,
+                    address: line.address))
             return expected.count - 1
         }
         var pupil = expected[known]
         (pupil.number, pupil.name, pupil.gender) = (number ?? pupil.number, person.name, person.gender)
         (pupil.birthDate, pupil.className) = (line.birthDate, line.className)
+        pupil.address = line.address ?? pupil.address
         expected[known] = pupil
         return known
     }

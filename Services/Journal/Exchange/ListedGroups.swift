@@ -94,7 +94,20 @@ struct ListedGroups {
         var teachers = [Entry]()
         for row in rows where !(row["number"] + row["name"] + row["person_code"]).isEmpty {
             let isTeacher = row["role"] == GroupList.teacher || row["role"].isEmpty && teachersByCode[row["number"]] != nil
+            // A slip in a number must not open a gradebook to another teacher.
+            guard !isTeacher || !(row["role"] + row["name"]).isEmpty else {
+                let why: Sentence = Sentence("This is a teacher's number. To appoint the teacher, write «учитель» or the name beside it.")
+                refuse([row.line], why, subject: row["number"])
+                continue
+            }
             guard let entry = entry(row, isTeacher: isTeacher) else { continue }
+            if isTeacher, row["role"].isEmpty {
+                account.guess(Sentence("%@ is on the staff, and is appointed to teach %@.", entry.name, subject))
+            }
+            if !isTeacher, row["from"] != entry.from.iso {
+                let shown: String = CellValue.day.shown(day.iso)
+                account.guess(Sentence("Pupils with no first day, or with an earlier one, join their groups on %@.", shown))
+            }
             if isTeacher {
                 teachers.append(entry)
             } else if named.isEmpty || pupils[entry.person]?.classID.map(named.contains) == true {

@@ -38,6 +38,13 @@ extension ListDoor {
         kind: ListKind.calendar, example: [("Дата", "04.11.2026"), ("Учимся как", "выходной"), ("Название", "День народного единства")]
     ) { try ImportCalendar(table: $0, since: $1).run(school: $2, in: $3) }
 
+    /// What an empty cell means in the columns that may have one.
+    private static let emptyCells: [(column: String, meaning: Sentence)] = [
+        ("grades", Sentence("A term that names no grades is for all that have none of their own.")),
+        ("shift", Sentence("Bells that name no shift are the first shift's.")),
+        ("weekday", Sentence("Bells that name no day of the week are for every day that has none of its own.")),
+    ]
+
     /// Builds an endpoint whose `run` imports a table for the school year that begins on the day passed to it.
     private static func year(
         _ name: String, _ words: Words, kind: TableKind, example: [(title: String, value: String)],
@@ -55,13 +62,17 @@ extension ListDoor {
             let isWhole = report.bad.isEmpty
             if isWhole, !context.isPreview { try AnnounceClassDays(school: school).run(at: context.now, in: tx, outbox: outbox) }
             context.done.add(table.rows.count)
+            var account: CellAccount = report.account
+            for (column, meaning) in emptyCells where kind.column(column) != nil {
+                if table.rows.contains(where: { $0[column].isEmpty }) { account.guess(meaning) }
+            }
             return ListOutcome(
                 [.init("rows understood", report.taken)], isNews: isWhole && before != after,
                 bad: report.bad.map { .init(line: $0.line, why: $0.why) },
                 remarks: isWhole
                     ? before == after ? [Sentence("All of this is so already.")] : []
                     : [Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")],
-                account: report.account)
+                account: account)
         }
     }
 }

@@ -1,0 +1,94 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Lists
+import Messaging
+import Postgres
+import Support
+import Tables
+import Testing
+
+@testable import Canteen
+
+@Suite("What a list of free meals says")
+struct CategoryListTests {
+    private let categories: [MealCategory] = ["Многодетные семьи", "Дети с ОВЗ", "Малоимущие семьи"].map { title in
+        MealCategory(
+            id: .v7(), schoolID: .v7(), title: title, kind: .document, grades: 1...11, meals: [.lunch], budget: .regional,
+            rates: [])
+    }
+
+    /// Returns a digit for each child's row: its category's index, `-` for none, `!` for a refusal.
+    private func read(_ text: String, choosesFirst: Bool = true) throws -> String {
+        let table: Table = try Table(TableFile(text: text, name: "list.csv"), as: [ImportCategories.kind])
+        let listed: ListedCategories = ListedCategories(table, among: categories, chosen: choosesFirst ? categories[0] : nil) {
+            ["Агеев Иван", "Белов Олег", "Гусев Лев"].contains($0["full_name"])
+        }
+        return listed.rows.map { row -> String in
+            switch row.verdict {
+            case .category(let category): "\(categories.firstIndex(of: category) ?? 9)"
+            case .unentitled: "-"
+            case .refused: "!"
+            }
+        }.joined()
+    }
+
+    @Test(
+        "SM-2: a cell gives the category that it surely names, whatever was chosen beside the file",
+        arguments: [
+            ("многодетная", "0"), ("м/д", "0"), ("многод.", "0"), ("ОВЗ", "1"), ("м/о", "2"), ("малообеспеченная", "2"),
+            ("ребёнок с ограниченными возможностями здоровья", "1"), ("да", "0"), ("", "-"), ("нет", "-"), ("—", "-"),
+            ("не многодетная", "!"), ("ОВЗ?", "!"), ("м/д, ОВЗ", "!"), ("мал.", "!"), ("СВО", "!"), ("1", "!"),
+        ])
+    func cell(written: String, verdict: String) throws {
+        #expect(try read("ФИО;Класс;Льгота\nАгеев Иван;5А;\(written)\n") == verdict)
+    }
+
+    @Test("SM-2: a heading gives its category to its block, and one that is not understood gives none")
+    func headings() throws {
+        let inNames: String = """
+            ФИО;Класс
+            ОВЗ;
+            Агеев Иван;5А
+            Дети участников СВО;
+            Белов Олег;5А
+            Малообеспеченные:;
+            Гусев Лев;5Б
+            """
+        #expect(try read(inNames) == "1!2")
+        let inCounters: String = """
+            Список детей с ОВЗ;;
+            №;ФИО;Класс
+            1;Агеев Иван;5А
+            2;Белов Олег;5А
+            м/о;;
+            1;Гусев Лев;5Б
+            """
+        #expect(try read(inCounters, choosesFirst: false) == "112")
+        #expect(try read("ФИО;Класс\nАгеев Иван;5А\nОВЗ;\nБелов Олег;5А\n") == "!1")
+    }
+
+    @Test("SM-2: the category beside the file holds only for a list that tells nobody apart")
+    func chosen() throws {
+        let plain: String = "ФИО;Класс\nАгеев Иван;5А\nБелов Олег;5А\n"
+        #expect(try read(plain) == "00")
+        #expect(try read(plain, choosesFirst: false) == "!!")
+        #expect(try read("ФИО;Класс;Заметка\nАгеев Иван;5А;многодетные\nБелов Олег;5А;\n") == "!!")
+        #expect(try read("ФИО;Класс;ОВЗ\nАгеев Иван;5А;+\nБелов Олег;5А;\n") == "!!")
+    }
+
+    @Test(
+        "A term may stand in one cell",
+        arguments: [
+            ("с 01.09.2026 по 31.05.2027", "2026-09-01 2027-05-31"), ("01.09.26-31.05.27", "2026-09-01 2027-05-31"),
+            ("с 1 сентября 2026 г. до 31 мая 2027 г.", "2026-09-01 2027-05-31"), ("до 31.05.2027", "- 2027-05-31"),
+            ("31.05.2027", "- 2027-05-31"), ("с 01.09.2026, бессрочно", "2026-09-01 -"), ("01.09.2026 –", "2026-09-01 -"),
+            ("01.09-31.05.27", "refused"), ("от 01.09.2026", "refused"), ("на год", "refused"), ("до 31.02.2027", "refused"),
+        ])
+    func term(written: String, days: String) {
+        let term: WrittenTerm? = WrittenTerm(written, isOfFirstDays: false)
+        let read: String = term.map { "\($0.from?.iso ?? "-") \($0.until?.iso ?? "-")" } ?? "refused"
+        #expect(read == days)
+    }
+}
