@@ -15,7 +15,9 @@ extension ListDoor {
         from: [Home("categories", "Free meals", "/canteen/schools/{school}/categories")],
         .init(
             title: "Load children with free meals", field: "The list of children",
-            hint: "A row for each child: name, class, category, document and term. Whose cell «Категория» is empty gets none."),
+            hint:
+                "A row for each child: name, class, category, document and term. Whose cell «Категория» is empty gets none."
+        ),
         about: About(
             "Category", nothing: "First make a category that is given by a document.", unchosen: "as the list says"
         ) { school, tx in
@@ -109,14 +111,17 @@ struct ImportCategories {
         let isBehind = table.place(of: "document").map { table.place(of: "bare_number") == $0 + 1 } ?? false
         let numbers = isBehind && table.place(of: "number") == nil ? "bare_number" : "number"
         var children: [ChildRecord] = []
-        let listed: ListedCategories = ListedCategories(table, among: categories, chosen: chosen) { !namesakes(of: $0).isEmpty }
+        let listed: ListedCategories = ListedCategories(table, among: categories, chosen: chosen) {
+            !namesakes(of: $0).isEmpty
+        }
         var filled: FilledIn = FilledIn(account: listed.account)
         for (row, verdict) in listed.rows {
             do {
                 guard let category = try Self.category(by: verdict) else {
                     filled.unentitled.append(Self.name(in: row))
                     let cells: [String] = [Self.name(in: row), row["category"]]
-                    filled.account.skip(table.place(ofLine: row.line), cells: cells, why: Sentence("It names no category."))
+                    filled.account.skip(
+                        table.place(ofLine: row.line), cells: cells, why: Sentence("It names no category."))
                     continue
                 }
                 let term: Term = try term(of: row)
@@ -141,7 +146,8 @@ struct ImportCategories {
             + (isPast ? [Sentence("Meals that are charged already are corrected by the accountant's recount.")] : [])
             + doubles(children, in: transaction)
         return ListOutcome(
-            [.init("new or changed", news), .init("as before", stored.count - news)], isNews: news > 0, bad: bad, remarks: all,
+            [.init("new or changed", news), .init("as before", stored.count - news)], isNews: news > 0, bad: bad,
+            remarks: all,
             account: filled.account, stored: stored)
     }
 
@@ -157,20 +163,27 @@ struct ImportCategories {
     private func remarks(on filled: FilledIn, givenChosen: Int) -> [Sentence] {
         var remarks: [Sentence] = []
         if !filled.unentitled.isEmpty {
-            let names: String = filled.unentitled.prefix(3).joined(separator: ", ") + (filled.unentitled.count > 3 ? " …" : "")
+            let names: String =
+                filled.unentitled.prefix(3).joined(separator: ", ") + (filled.unentitled.count > 3 ? " …" : "")
             remarks.append(
                 Sentence(
                     "Rows without a category: %@ (%@). These children get nothing by this list, and keep what they have.",
                     "\(filled.unentitled.count)", names))
         }
         if let chosen, givenChosen > 0 {
-            remarks.append(Sentence("Rows that get the category chosen beside the file, «%@»: %@.", chosen.title, "\(givenChosen)"))
+            remarks.append(
+                Sentence("Rows that get the category chosen beside the file, «%@»: %@.", chosen.title, "\(givenChosen)")
+            )
         }
         if filled.fromToday > 0 {
-            remarks.append(Sentence("Rows without a first day: %@. Their free meals begin today.", "\(filled.fromToday)"))
+            remarks.append(
+                Sentence("Rows without a first day: %@. Their free meals begin today.", "\(filled.fromToday)"))
         }
         if filled.endless > 0 {
-            remarks.append(Sentence("Rows without a last day: %@. Their free meals last until somebody ends them.", "\(filled.endless)"))
+            remarks.append(
+                Sentence(
+                    "Rows without a last day: %@. Their free meals last until somebody ends them.", "\(filled.endless)")
+            )
         }
         return remarks
     }
@@ -204,7 +217,9 @@ struct ImportCategories {
     private func term(of row: Table.Row) throws -> Term {
         let terms: [WrittenTerm] = try ["from", "until"].map { column in
             guard let term = WrittenTerm(row[column], isOfFirstDays: column == "from") else {
-                throw Bad(why: Sentence("«%@» is no day or term: write it like 31.08.2027 or 01.09.2026–31.08.2027.", row[column]))
+                throw Bad(
+                    why: Sentence(
+                        "«%@» is no day or term: write it like 31.08.2027 or 01.09.2026–31.08.2027.", row[column]))
             }
             return term
         }
@@ -235,7 +250,9 @@ struct ImportCategories {
     ///
     /// Pupils are not looked up by account number: the preview would show the accountant whose account it is (D-05).
     private func child(_ row: Table.Row) throws -> ChildRecord {
-        guard Self.name(in: row).foldedWords.count > 1 else { throw Bad(why: Sentence("Write the pupil's surname and name.")) }
+        guard Self.name(in: row).foldedWords.count > 1 else {
+            throw Bad(why: Sentence("Write the pupil's surname and name."))
+        }
         var found: [ChildRecord] = namesakes(of: row)
         guard let first = found.first else { throw Bad(why: Sentence("The school has no such pupil: check the spelling.")) }
         if let name = ClassName(row["class"]) {

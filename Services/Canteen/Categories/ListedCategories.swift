@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Tables
 
-/// Tells each row of a list its category: by its cell, else by the heading above it, else by the choice beside the file.
+/// Tells each row's category: by its cell, else by the heading above it, else by the choice beside the file.
 ///
 /// A row whose category is not sure is refused, because a category spends a budget's money.
 struct ListedCategories {
@@ -92,7 +92,8 @@ struct ListedCategories {
     /// Returns the text of a row that has one cell with words, unless they look like a person's name.
     private func headingText(of row: Table.Row) -> String? {
         let worded: [String] = row.cells.filter { cell in
-            ClassName(cell) == nil && cell.foldedWords.contains { !$0.hasPrefix("чел") && $0.contains(where: \.isLetter) }
+            ClassName(cell) == nil
+                && cell.foldedWords.contains { !$0.hasPrefix("чел") && $0.contains(where: \.isLetter) }
         }
         guard worded.count == 1, let text = worded.first else { return nil }
         let parts: [Substring] = text.split(separator: " ")
@@ -143,7 +144,8 @@ struct ListedCategories {
             guard heading.isAboveHeader || isOfClass || written.namesGradesOnly else { return .refused(unknown(text)) }
             // A list's title has many other words, so it settles nothing. It may only contradict the choice.
             guard mentioned.contains(where: { $0 != chosen || written.isDoubted }) else { return nil }
-            return .refused(Sentence("The title «%@» names a category that is not the one chosen beside the file.", text))
+            return .refused(
+                Sentence("The title «%@» names a category that is not the one chosen beside the file.", text))
         }
         account.guess(Sentence("The rows below «%@» get the category «%@».", text, found.title))
         return .category(found)
@@ -153,7 +155,8 @@ struct ListedCategories {
         guard !heading.namesClass else { return }
         let why: Sentence =
             heading.isAboveHeader
-            ? Sentence("It stands above the names of the columns.") : Sentence("It is a heading, and no category is taken from it.")
+            ? Sentence("It stands above the names of the columns.")
+            : Sentence("It is a heading, and no category is taken from it.")
         account.skip(table.place(ofLine: heading.line), cells: heading.cells, why: why)
     }
 
@@ -168,7 +171,8 @@ struct ListedCategories {
                 || cells.contains { named($0) != nil } && cells.contains { named($0) != chosen || chosen == nil }
             guard isTelling else { continue }
             return Sentence(
-                "The column «%@» seems to tell the categories apart. Name them in one column «Категория».", table.header[place])
+                "The column «%@» seems to tell the categories apart. Name them in one column «Категория».",
+                table.header[place])
         }
         return nil
     }

@@ -40,14 +40,16 @@ struct WrittenCategory {
             return word.count > 2 && Int(word) == nil && !Self.fillers.contains(where: word.hasPrefix)
         }
         stems = Set(
-            telling.map { word in Self.beginnings.first { word.hasPrefix($0.beginning) }?.stem ?? String(word.prefix(6)) })
+            telling.map { word in Self.beginnings.first { word.hasPrefix($0.beginning) }?.stem ?? String(word.prefix(6))
+            })
     }
 
     /// Whether it says that there is no category: nothing, a dash, «нет», «платно».
     var meansNone: Bool {
         guard !words.isEmpty else { return text.allSatisfy { "-–— ".contains($0) } }
         let phrases: [String] = [
-            "нет", "0", "нет льготы", "нет льгот", "без льготы", "без льгот", "без категории", "не имеет", "отсутствует",
+            "нет", "0", "нет льготы", "нет льгот", "без льготы", "без льгот", "без категории", "не имеет",
+            "отсутствует",
             "платно", "платники", "платное питание", "родительская плата",
         ]
         return phrases.contains(words.joined(separator: " "))
@@ -60,7 +62,9 @@ struct WrittenCategory {
     var tellsNothing: Bool { stems.isEmpty }
 
     /// Whether it only divides the school: «1-4 классы», «2 смена».
-    var namesGradesOnly: Bool { words.allSatisfy { Int($0) != nil || $0 == "е" || $0 == "смена" || $0.hasPrefix("класс") } }
+    var namesGradesOnly: Bool {
+        words.allSatisfy { Int($0) != nil || $0 == "е" || $0 == "смена" || $0.hasPrefix("класс") }
+    }
 
     /// Whether it has one of the usual grounds, whether the school has a category for it or not.
     var namesGround: Bool { !stems.isDisjoint(with: Self.grounds) }

@@ -52,7 +52,8 @@ struct ImportProducts: Sendable {
         for one in products {
             let group: String = one.group.isEmpty ? groups[one.name.foldedLine] ?? "" : one.group
             let isChanged = try Product.put(
-                one.name, group: group, price: one.price, allergens: one.allergens, school: school, among: names, in: transaction)
+                one.name, group: group, price: one.price, allergens: one.allergens, school: school, among: names,
+                in: transaction)
             if isChanged { changed += 1 }
         }
         return (changed, bad)

@@ -34,10 +34,7 @@ extension ListDoor {
         var account = menu.account
         let meals: [PublishedMeal] = menu.days.values.flatMap(\.self)
         if meals.contains(where: \.ration.isEmpty) {
-            account.guess(Sentence("A meal whose rows name no ration is a common one, for children of any age."))
-        }
-        if meals.contains(where: \.shift.isEmpty), meals.contains(where: { !$0.shift.isEmpty }) {
-            account.guess(Sentence("A meal whose rows name no shift is served to every shift."))
+            account.guess(Sentence("A meal whose rows name no ration is stored without one."))
         }
         if !daysOff.isEmpty {
             let named = daysOff.prefix(10).joined(separator: ", ") + (daysOff.count > 10 ? " …" : "")
@@ -70,11 +67,14 @@ extension ListDoor {
         context.done.add(table.rows.count)
         var account: CellAccount = list.account
         if list.products.contains(where: { $0.group.isEmpty || $0.allergens.isEmpty }) {
-            account.guess(Sentence("Where group or allergens are empty, a product on sale keeps its own, and a new one has none."))
+            account.guess(
+                Sentence("Where group or allergens are empty, a product on sale keeps its own, and a new one has none.")
+            )
         }
         return ListOutcome(
             [.init("new or changed", changed), .init("as before", table.rows.count + table.damage.count - changed - bad.count)],
             isNews: changed > 0,
-            bad: bad.map { .init(line: $0.line, why: $0.why) }, account: account, stored: context.isPreview ? stored : [])
+            bad: bad.map { .init(line: $0.line, why: $0.why) }, account: account,
+            stored: context.isPreview ? stored : [])
     }
 }

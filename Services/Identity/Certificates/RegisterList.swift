@@ -120,7 +120,8 @@ struct RegisterList {
         var remarks: [Sentence] = []
         if padded > 0 { remarks.append(Sentence("Numbers that got back the zeros in front which a spreadsheet drops: %@.", "\(padded)")) }
         if decisions.contains(where: { $0.action == .issue }) {
-            remarks.append(Sentence("A certificate is activated only where the list says «yes». The others are only issued."))
+            remarks.append(
+                Sentence("A certificate is activated only where the list says «yes». The others are only issued."))
         }
         if !decisions.isEmpty { remarks.append(Sentence("The books answer each row. Those that they refuse are named in the register.")) }
         return ListOutcome(

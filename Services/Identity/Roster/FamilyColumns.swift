@@ -105,6 +105,7 @@ struct FamilyColumns {
     /// Whether a table says no more than a list of parents does: one parent, and of the child only who it is.
     func isOfParentsOnly(_ table: Table) -> Bool {
         let ofChild: [String] = ["school", "class", "pupil_number", "full_name", "address"]
-        return !isAnswered && doubts.isEmpty && table.places.keys.allSatisfy { $0.hasPrefix("parent_") || ofChild.contains($0) }
+        return !isAnswered && doubts.isEmpty
+            && table.places.keys.allSatisfy { $0.hasPrefix("parent_") || ofChild.contains($0) }
     }
 }

@@ -25,7 +25,8 @@ struct FamilyRows {
         for key in ["pupil_phone", "pupil_email"] {
             guard let place = table.places[key] else { continue }
             account.skip(
-                column: table.header[place], at: place, values: table.rows.map { $0[key] }.filter { NamedPhones($0) == nil },
+                column: table.header[place], at: place,
+                values: table.rows.map { $0[key] }.filter { NamedPhones($0) == nil },
                 why: Sentence("Lists keep the contacts of adults only, and this is no adult's."))
         }
         table.skip("relation", why: Sentence("It is not clear of which adult this is said."), in: &account)
@@ -40,7 +41,9 @@ struct FamilyRows {
             do {
                 let enters: Bool = entersChildren || typed[row.line]?.birthDate != nil
                 let child: GuardianLine.Child =
-                    enters ? .line(try enterChild(of: row, today: today, typed: typed[row.line])) : try Self.knownChild(of: row)
+                    enters
+                    ? .line(try enterChild(of: row, today: today, typed: typed[row.line]))
+                    : try Self.knownChild(of: row)
                 let before = guardians.count + bad.count
                 for adult in AdultColumns.allCases { read(adult, in: row, of: child) }
                 if !enters, guardians.count + bad.count == before {
@@ -60,7 +63,9 @@ struct FamilyRows {
             pupils.append(Roster.Line(content: child, file: table.name, number: row.line, rows: names))
             return row.line
         }
-        guard first.content.fingerprint == child.fingerprint else { throw LineRefused("the same as line %@: %@", first.row, child.key) }
+        guard first.content.fingerprint == child.fingerprint else {
+            throw LineRefused("the same as line %@: %@", first.row, child.key)
+        }
         if child.person.number.isEmpty, row.continued.isDisjoint(with: ["full_name", "surname"]) {
             account.guess(
                 Sentence(

@@ -79,8 +79,11 @@ struct ImportPupils: Sendable {
 
         let admitted: PupilsPast.Outcome = try past.admit(in: transaction)
         step.guesses = admitted.guesses
-        if placed.contains(where: { people.added.contains($0.0) && firstDays[$0.2] != nil && past.pupils[$0.0]?.admittedOn == nil }) {
-            step.guesses.append(Sentence("New pupils without a day of admission count from today, if their class had pupils before."))
+        if placed.contains(where: {
+            people.added.contains($0.0) && firstDays[$0.2] != nil && past.pupils[$0.0]?.admittedOn == nil
+        }) {
+            step.guesses.append(
+                Sentence("New pupils without a day of admission count from today, if their class had pupils before."))
         }
 
         var touched = TouchedPeople()

@@ -38,14 +38,17 @@ extension CellAccount {
                 if let named = NamedPhones(row[key]) {
                     let given: [String] = (byLine[row.line] ?? []).compactMap(\.content.contact.phone)
                     let left: [String] = named.phones.map(\.number.text).filter { !given.contains($0) }
-                    let unowned: Sentence = Sentence("The row has no adult whom this number is said of, or who lacks one.")
+                    let unowned: Sentence = Sentence(
+                        "The row has no adult whom this number is said of, or who lacks one.")
                     skip(table.place(ofLine: row.line), cells: left.map(PhoneNumber.spaced), why: unowned)
                     if left.count < named.phones.count {
                         guess(Sentence("Where a cell says whose each number is, each parent gets his or her own."))
                     }
                     continue
                 }
-                guard key != "pupil_phone", let phones = PhoneCell.read(row[key]), !phones.others.isEmpty else { continue }
+                guard key != "pupil_phone", let phones = PhoneCell.read(row[key]), !phones.others.isEmpty else {
+                    continue
+                }
                 skip(table.place(ofLine: row.line), cells: [phones.others], why: why)
             }
         }

@@ -94,7 +94,8 @@ private struct FirstStay {
                     and not exists (
                         select from order_line l
                         where l.person_id = u.person_id and l.kind = 'enrolment' and l.state = 'done'
-                            and l.order_id is not null and l.effective_on <= coalesce(c.until_on, l.effective_on)) as is_open,
+                            and l.order_id is not null
+                            and l.effective_on <= coalesce(c.until_on, l.effective_on)) as is_open,
                 (select max(y.day_on) from year_change y
                     where y.school_id = u.school_id and y.state = 'applied' and y.day_on <= u.added_on) as earliest
             from pupil u

@@ -95,11 +95,16 @@ struct Roster: Sendable {
         self.typed = typed
         do throws(FileRefused) { try read(file, as: kinds, names) } catch {
             let kind: TableKind = names.callsColumns(of: RosterKind.classList)
-            guard kinds.contains(.pupils), !error.isTooLarge, let table = try? Table(file, as: [kind]) else { throw error }
+            guard kinds.contains(.pupils), !error.isTooLarge, let table = try? Table(file, as: [kind]) else {
+                throw error
+            }
             isClassList = true
             // Days or words under a strange title may be the birth dates, or make it another kind of list.
-            let strange: [FileColumns.Column] = FileColumns(of: file, as: kind)?.columns.filter { $0.meaning == nil } ?? []
-            hasDoubts = strange.flatMap(\.examples).contains { $0.contains(where: \.isLetter) || (try? WrittenDay($0)) != nil }
+            let strange: [FileColumns.Column] =
+                FileColumns(of: file, as: kind)?.columns.filter { $0.meaning == nil } ?? []
+            hasDoubts = strange.flatMap(\.examples).contains {
+                $0.contains(where: \.isLetter) || (try? WrittenDay($0)) != nil
+            }
             read(table)
         }
     }
@@ -122,7 +127,8 @@ struct Roster: Sendable {
             let isOfStaff: Bool =
                 kinds.contains(.staff) && ofPupils?.columns.contains { $0.meaning == "class" } != true
                 && FileColumns(of: file, as: kind(.staff))?.missing.isEmpty == true
-            return read(try Table(file, as: kinds.filter { $0 != .families && ($0 != .pupils || !isOfStaff) }.map(kind)))
+            return read(
+                try Table(file, as: kinds.filter { $0 != .families && ($0 != .pupils || !isOfStaff) }.map(kind)))
         }
         var table = try Table(file, as: [columns.kind])
         if typed.isEmpty, columns.isOfParentsOnly(table), let parents = try? Table(file, as: [kind(.guardians)]) {

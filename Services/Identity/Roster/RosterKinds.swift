@@ -63,7 +63,8 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
                 ],
                 value: .day, isRequired: true),
             Column(
-                "admitted_on", "дата зачисления", "дата зачисления в ОО", "дата поступления", "дата поступления в школу",
+                "admitted_on", "дата зачисления", "дата зачисления в ОО", "дата поступления",
+                "дата поступления в школу",
                 "дата прибытия", "дата приёма в школу", "зачислен", value: .day),
             Column(
                 "address",
@@ -80,7 +81,8 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
         ofPupils.columns.map { column in
             Column(
                 column.key, titles: column.titles, value: column.value,
-                isRequired: column.key == "class" || column.isRequired && column.key != "birth_date", gives: column.gives,
+                isRequired: column.key == "class" || column.isRequired && column.key != "birth_date",
+                gives: column.gives,
                 isBlockwise: column.isBlockwise)
         })
 
@@ -107,7 +109,8 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
         [
             school,
             Column(
-                "pupil_number", titles: titles(["номер", "личный номер", "код", "идентификатор"], of: pupil, alone: false),
+                "pupil_number",
+                titles: titles(["номер", "личный номер", "код", "идентификатор"], of: pupil, alone: false),
                 value: .number, isRequired: true),
             Column(
                 "pupil_name", titles: titles(name, of: pupil, alone: false) + ["ребёнок", "ученик", "обучающийся", "учащийся"],

@@ -79,7 +79,10 @@ struct RosterPerson: Equatable, Sendable {
     /// - Parameters:
     ///   - column: of the gender.
     ///   - relation: of an adult to a child.
-    init(number: String, name: PersonName, in row: Table.Row, gender column: String, relation: String, typed: Gender? = nil) throws {
+    init(
+        number: String, name: PersonName, in row: Table.Row, gender column: String, relation: String,
+        typed: Gender? = nil
+    ) throws {
         if let fault = NameRule.fault(of: name) { throw LineRefused(fault.text) }
         self.number = number
         self.name = name

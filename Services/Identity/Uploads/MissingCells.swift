@@ -73,7 +73,8 @@ struct MissingCells: Sendable {
     /// Returns what was typed for an upload, by line.
     static func typed(for upload: UUID, in transaction: borrowing Transaction) throws -> [Int: TypedCells] {
         try transaction.first(
-            "select cells from list_completion where list_id = \(upload)", as: JSON<[Int: TypedCells]>.self)?.value ?? [:]
+            "select cells from list_completion where list_id = \(upload)", as: JSON<[Int: TypedCells]>.self)?.value
+            ?? [:]
     }
 
     /// Returns the form; nil when no row lacks anything. Of many rows it has the first that are still open.
@@ -97,7 +98,7 @@ struct MissingCells: Sendable {
         }
         let beyond: Int = open.count - Self.maximumAsked
         return Question(
-            address: address, fields: fields, isOpen: !open.isEmpty,
+            address: address, fields: fields, isOpen: rows.contains(where: \.isOpen),
             more: beyond > 0 ? visit.tr("Rows that are asked about after these: %@.", beyond) : nil)
     }
 

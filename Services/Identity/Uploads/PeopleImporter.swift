@@ -66,9 +66,11 @@ struct PeopleImporter: TableImporter {
         let school: (id: UUID, name: String) = try await school(visit)
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         var page: ListPage = ListPage(
-            visit, school: school, upload, roster, tried: tried, loading: progress.loading, alarm: progress.failure, form: form)
+            visit, school: school, upload, roster, tried: tried, loading: progress.loading, alarm: progress.failure,
+            form: form)
         if let tried {
-            let address: String = Routes.address("/identity/schools/{school}/lists/{upload}/missing", school.id, upload.id)
+            let address: String = Routes.address(
+                "/identity/schools/{school}/lists/{upload}/missing", school.id, upload.id)
             // A refused form that loads the list has none of these fields, and would show them empty.
             let isOwn: Bool = form.reader.map(MissingCells.isAnswered) ?? false
             page.missing = MissingCells(in: roster, refusing: tried.report.badLines)

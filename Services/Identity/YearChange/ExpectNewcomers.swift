@@ -48,7 +48,9 @@ struct ExpectNewcomers: Sendable {
         report.badLines += adults.bad + others.bad
         report.note(adults.guesses)
         if roster.tables.contains(where: { $0.places["admitted_on"] != nil }) {
-            report.note([Sentence("Newcomers are admitted by the order of the change of year, whatever day the list names.")])
+            report.note([
+                Sentence("Newcomers are admitted by the order of the change of year, whatever day the list names.")
+            ])
         }
         var named = Set(places.values)
         for line in adults.lines + others.lines {
@@ -120,7 +122,8 @@ struct ExpectNewcomers: Sendable {
         guard let known else {
             expected.append(
                 ExpectedPupil(
-                    number: number, name: person.name, gender: person.gender, birthDate: line.birthDate, className: line.className,
+                    number: number, name: person.name, gender: person.gender, birthDate: line.birthDate,
+                    className: line.className,
                     address: line.address))
             return expected.count - 1
         }

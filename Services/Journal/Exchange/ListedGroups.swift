@@ -96,7 +96,8 @@ struct ListedGroups {
             let isTeacher = row["role"] == GroupList.teacher || row["role"].isEmpty && teachersByCode[row["number"]] != nil
             // A slip in a number must not open a gradebook to another teacher.
             guard !isTeacher || !(row["role"] + row["name"]).isEmpty else {
-                let why: Sentence = Sentence("This is a teacher's number. To appoint the teacher, write «учитель» or the name beside it.")
+                let why: Sentence = Sentence(
+                    "This is a teacher's number. To appoint the teacher, write «учитель» or the name beside it.")
                 refuse([row.line], why, subject: row["number"])
                 continue
             }
@@ -106,7 +107,8 @@ struct ListedGroups {
             }
             if !isTeacher, row["from"] != entry.from.iso {
                 let shown: String = CellValue.day.shown(day.iso)
-                account.guess(Sentence("Pupils with no first day, or with an earlier one, join their groups on %@.", shown))
+                account.guess(
+                    Sentence("Pupils with no first day, or with an earlier one, join their groups on %@.", shown))
             }
             if isTeacher {
                 teachers.append(entry)

@@ -15,14 +15,17 @@ import Testing
 struct CategoryListTests {
     private let categories: [MealCategory] = ["Многодетные семьи", "Дети с ОВЗ", "Малоимущие семьи"].map { title in
         MealCategory(
-            id: .v7(), schoolID: .v7(), title: title, kind: .document, grades: 1...11, meals: [.lunch], budget: .regional,
+            id: .v7(), schoolID: .v7(), title: title, kind: .document, grades: 1...11, meals: [.lunch],
+            budget: .regional,
             rates: [])
     }
 
     /// Returns a digit for each child's row: its category's index, `-` for none, `!` for a refusal.
     private func read(_ text: String, choosesFirst: Bool = true) throws -> String {
         let table: Table = try Table(TableFile(text: text, name: "list.csv"), as: [ImportCategories.kind])
-        let listed: ListedCategories = ListedCategories(table, among: categories, chosen: choosesFirst ? categories[0] : nil) {
+        let listed: ListedCategories = ListedCategories(
+            table, among: categories, chosen: choosesFirst ? categories[0] : nil
+        ) {
             ["Агеев Иван", "Белов Олег", "Гусев Лев"].contains($0["full_name"])
         }
         return listed.rows.map { row -> String in
@@ -83,8 +86,10 @@ struct CategoryListTests {
         arguments: [
             ("с 01.09.2026 по 31.05.2027", "2026-09-01 2027-05-31"), ("01.09.26-31.05.27", "2026-09-01 2027-05-31"),
             ("с 1 сентября 2026 г. до 31 мая 2027 г.", "2026-09-01 2027-05-31"), ("до 31.05.2027", "- 2027-05-31"),
-            ("31.05.2027", "- 2027-05-31"), ("с 01.09.2026, бессрочно", "2026-09-01 -"), ("01.09.2026 –", "2026-09-01 -"),
-            ("01.09-31.05.27", "refused"), ("от 01.09.2026", "refused"), ("на год", "refused"), ("до 31.02.2027", "refused"),
+            ("31.05.2027", "- 2027-05-31"), ("с 01.09.2026, бессрочно", "2026-09-01 -"),
+            ("01.09.2026 –", "2026-09-01 -"),
+            ("01.09-31.05.27", "refused"), ("от 01.09.2026", "refused"), ("на год", "refused"),
+            ("до 31.02.2027", "refused"),
         ])
     func term(written: String, days: String) {
         let term: WrittenTerm? = WrittenTerm(written, isOfFirstDays: false)

@@ -307,7 +307,8 @@ extension CanteenOfTests {
             // Nothing need be chosen beside the file, and an empty cell gives nothing.
             let bare: Data = Data("ФИО;Класс;Льгота\nКим Тимур;7А;\n".utf8)
             let door: String = "/canteen/schools/\(canteen.school.text)/category-lists"
-            let empty: String = try #require(try await pedagogue.post(door, [:], file: "file", named: "7А.csv", bare).location)
+            let empty: String = try #require(
+                try await pedagogue.post(door, [:], file: "file", named: "7А.csv", bare).location)
             #expect(try await pedagogue.get(empty).body.contains("Строк без категории: 1 (Ким Тимур)"))
             _ = try await pedagogue.post(empty)
             let stored = try await canteen.database.rows("select id, version from meal_entitlement", as: UUID.self, Int64.self)

@@ -43,7 +43,8 @@ import Testing
             #expect(try await browser.get(preview).body.contains("Тверь, Речная, 5"))
             _ = try await browser.post(preview)
             let kept: SQL = """
-                select concat_ws('|', p.roster_number, u.since_on, b.address, (select count(*) from order_line where person_id = p.id))
+                select concat_ws('|', p.roster_number, u.since_on, b.address,
+                    (select count(*) from order_line where person_id = p.id))
                 from pupil u join person p on p.id = u.person_id join book_entry b on b.person_id = p.id
                 where u.since_on is not null order by p.roster_number
                 """
@@ -57,7 +58,8 @@ import Testing
             _ = try await browser.post(again)
             #expect(try await texts(kept) == expected)
 
-            let id: String = try #require(try await texts("select id::text from person where roster_number = '7000001'").first)
+            let id: String = try #require(
+                try await texts("select id::text from person where roster_number = '7000001'").first)
             let card: String = try await browser.get("/identity/people/\(id)").body
             #expect(card.contains("В школе с") && card.contains("Тверь, Речная, 5") && !card.contains("В классе с"))
         }
@@ -66,10 +68,12 @@ import Testing
     @Test("A pupil who has changed classes gets the day of admission for his first class")
     func moved() async throws {
         try await story { browser, place in
-            let list: String = "Номер;Класс;ФИО;Дата рождения;Дата зачисления\nP1;8Б;Ветрова Анна Михайловна;07.03.2013;01.09.2020\n"
+            let list: String =
+                "Номер;Класс;ФИО;Дата рождения;Дата зачисления\nP1;8Б;Ветрова Анна Михайловна;07.03.2013;01.09.2020\n"
             _ = try await browser.post(try await bring(list, to: place, browser))
             let stays: SQL = """
-                select concat_ws('|', c.from_on, u.since_on = c.until_on + 1) from past_class c join pupil u using (person_id)
+                select concat_ws('|', c.from_on, u.since_on = c.until_on + 1)
+                from past_class c join pupil u using (person_id)
                 """
             #expect(try await texts(stays) == ["2020-09-01|t"])
         }
@@ -93,7 +97,8 @@ import Testing
             #expect(try await browser.get(preview).body.contains("value=\"2015-03-04\""))
             _ = try await browser.post(preview)
             let born: SQL = """
-                select concat_ws('|', surname, gender, birth_on) from person where surname in ('Пробин', 'Ли') order by birth_on
+                select concat_ws('|', surname, gender, birth_on)
+                from person where surname in ('Пробин', 'Ли') order by birth_on
                 """
             #expect(try await texts(born) == ["Пробин|male|2015-03-04", "Ли|female|2015-06-07"])
         }
@@ -102,7 +107,8 @@ import Testing
     @Test(
         "Each parent gets the number that a cell says is his or hers",
         arguments: [
-            ("89160000011 (мама), 89160000012 (папа)", "11 12"), ("папа: 8 (916) 000-00-12, мама: +7 916 000-00-11", "11 12"),
+            ("89160000011 (мама), 89160000012 (папа)", "11 12"),
+            ("папа: 8 (916) 000-00-12, мама: +7 916 000-00-11", "11 12"),
             ("89160000012 папа 89160000011 мама", "11 12"), ("89160000011 (мама), 89160000013 (бабушка)", "11 -"),
             ("89160000013, папа 89160000012", "- 12"),
         ])
