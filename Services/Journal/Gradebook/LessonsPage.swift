@@ -38,6 +38,10 @@ package struct LessonsPage: Page {
     /// Today's meetings of the teacher's clubs and courses.
     let meetings: [Lesson]
     let isFree: Bool
+    /// Why the school has no lessons on a free day: holidays with their end, or no timetable.
+    let whyFree: String?
+    /// On a free day, the next day's lessons: `8:30, 7 «Б» Биология, каб. 214`.
+    let tomorrow: [String]
     /// Lessons of the last few days that still lack a topic or attendance.
     let waiting: [Lesson]
     let hasWaiting: Bool
@@ -100,6 +104,12 @@ extension LessonsPage {
                 missing: nil, roll: nil)
         }
         isFree = today.isEmpty && meetings.isEmpty
+        whyFree = isFree ? own.whyFree : nil
+        tomorrow = (today.isEmpty && day == visit.today ? own.following : []).map { lesson in
+            let room = lesson.slot.room.map { visit.tr("room %@", $0) }
+            return [lesson.bell?.starts.text, "\(lesson.name) \(lesson.slot.subject)", room].compactMap(\.self)
+                .joined(separator: ", ")
+        }
         waiting = own.lessons.filter { $0.key.day < day }.reversed().compactMap { lesson in
             let missing = own.missing(in: lesson).filter { $0 != .homework }
             let detail = visit.tr("%@, lesson %@", visit.format.date(lesson.key.day), lesson.slot.number)

@@ -41,6 +41,10 @@ struct OwnLessons: Sendable {
 
     /// The lessons, sorted by start time.
     let lessons: [Lesson]
+    /// The lessons of the day after the range, sorted by start time.
+    let following: [Lesson]
+    /// Why the teacher's schools have no lessons on the last day of the range; nil if one of them has some.
+    let whyFree: String?
     /// The meetings of the teacher's clubs and courses on the last day of the range.
     let meetings: [ClubTimetable.Meeting]
     let gradebooks: [Gradebook]
@@ -74,11 +78,13 @@ extension OwnLessons {
         var lessons: [Lesson] = []
         var gradebooks: [Gradebook] = []
         var meetings: [ClubTimetable.Meeting] = []
+        var reasons: [String?] = []
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         // Whoever has no group yet may have taken over a lesson.
         let roles = try Directory.roles(of: viewer.personID, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
         for school in powers.schools(for: .enterLessons).union(roles.map(\.schoolID)).sorted() {
             let timetable = try SchoolTimetable.of(school: school, in: tx).seen { powers.schools(for: .closePeriods).contains(school) }
+            reasons.append(timetable.whyFree(nil, on: to, visit))
             var known: Set<UUID> = []
             let classes = try Directory.classes(ofSchool: school, in: tx)
             let periods = Dictionary(
@@ -101,7 +107,7 @@ extension OwnLessons {
                         gradebooks.append(Gradebook(title: "\(name(part)) \(subject)", address: address, className: schoolClass.name))
                     }
                 }
-                for day in from...to {
+                for day in from...(to + 1) {
                     let slots = timetable.slots(of: schoolClass.id, on: day).filter { $0.teachers.contains(viewer.personID) }
                     guard !slots.isEmpty, let period = periods[schoolClass.name.grade]?.period(on: day) else { continue }
                     let lock = LessonLock(visit, schoolClass, day, in: period, locks, rules) { powers.may(.closePeriods, schoolClass.id) }
@@ -127,7 +133,11 @@ extension OwnLessons {
             .filter { $0.personID == viewer.personID && $0.isThere(on: to) }.map(\.groupID)
         self.meetings = meetings.filter { taught.contains($0.group.id) }
         func order(_ lesson: Lesson) -> (Day, Int, Int) { (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number) }
-        self.lessons = lessons.sorted { order($0) < order($1) }
+        lessons.sort { order($0) < order($1) }
+        following = lessons.filter { $0.key.day > to }
+        lessons.removeAll { $0.key.day > to }
+        self.lessons = lessons
+        whyFree = reasons.contains(nil) ? nil : reasons.first ?? nil
         self.gradebooks = gradebooks
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
     }

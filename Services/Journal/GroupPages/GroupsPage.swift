@@ -123,7 +123,7 @@ extension GroupsPage {
         let classes: [ClassRecord]
         let sizes: [UUID: Int]
         let troubles: [UUID: Int]
-        /// The schools that have changed their year since this July.
+        /// The schools that have changed their year since this July, or have scheduled the change.
         let turned: [UUID]
         let managed: Set<UUID>
         let unplaced: [(school: UUID, pupils: UnplacedPupils)]
@@ -142,7 +142,7 @@ extension GroupsPage {
             for school in schools {
                 let calendar = try SchoolCalendar.of(school: school.id, in: tx)
                 let begin = calendar.firstDay(ofYearWith: today)
-                if calendar.lastTurn?.year == today.year { turned.append(school.id) }
+                if calendar.lastTurn?.year == today.year || calendar.scheduledTurn != nil { turned.append(school.id) }
                 let placed = try SchoolDivisions(school.id, on: max(today, begin), in: tx)
                 sizes.merge(placed.sizes) { $1 }
                 troubles.merge(placed.troubles) { $1 }

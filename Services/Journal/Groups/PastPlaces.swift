@@ -49,6 +49,14 @@ struct PastPlaces: Sendable, Equatable {
             present: hasLeft ? Place(schoolID: present.schoolID, classID: person) : present)
     }
 
+    /// Returns the places with that which a scheduled change of year gives the pupil; a leaver is nowhere from its day on.
+    func followed(by coming: ComingClasses?, of person: UUID) -> PastPlaces {
+        guard let coming, let next = coming.classID(of: person) ?? (coming.leavers.contains(person) ? person : nil),
+            next != present.classID
+        else { return self }
+        return PastPlaces(past + [(present, coming.day)], present: Place(schoolID: present.schoolID, classID: next))
+    }
+
     static func == (one: PastPlaces, other: PastPlaces) -> Bool {
         one.present == other.present && one.past.elementsEqual(other.past) { $0.place == $1.place && $0.until == $1.until }
     }

@@ -38,6 +38,7 @@ package enum WhenPlacesChange {
         let kind: String
         let schoolID: UUID
         let classIDs: [UUID]
+        let from: Day?
 
         init(row: DatabaseRow) throws {
             groupID = try row["group_id"]
@@ -45,14 +46,23 @@ package enum WhenPlacesChange {
             kind = try row["kind"]
             schoolID = try row["school_id"]
             classIDs = try row["class_ids"]
+            from = try row["from_on"]
         }
+    }
+
+    /// Whether it is a place in the class that a scheduled change of year will give the pupil.
+    private static func isPrepared(_ membership: Membership, in transaction: borrowing Transaction) throws -> Bool {
+        guard let from = membership.from, from.month >= 7,
+            let coming = try Directory.comingYear(at: membership.schoolID, in: transaction), from.year > coming.year
+        else { return false }
+        return coming.classID(of: membership.personID).map(membership.classIDs.contains) ?? false
     }
 
     /// Takes pupils out of the groups of the class or school that they have left, from the day of the move.
     private static func leave(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
         let memberships = try transaction.records(
             """
-            select m.group_id, m.person_id, g.kind, g.school_id, g.class_ids
+            select m.group_id, m.person_id, g.kind, g.school_id, g.class_ids, m.from_on
             from study_group_member m join study_group g on g.id = m.group_id
             where m.person_id = any(\(pupils)) and (m.until_on is null or m.until_on >= current_date - 1) and not g.ended
             """, as: Membership.self)
@@ -70,6 +80,7 @@ package enum WhenPlacesChange {
             let isAtSchool = place.schoolID == school || membership.kind == GroupKind.supplementary.rawValue
             let isInClass = classes.isEmpty || place.classID.map(classes.contains) ?? false
             if !place.hasLeft && isAtSchool && isInClass { continue }
+            if !place.hasLeft, try isPrepared(membership, in: transaction) { continue }
             let day = try moves[person] ?? Directory.zone(of: school, in: transaction).day(of: Date())
             if try GroupPeople.leave(person, group, from: day, in: transaction) { changed.insert(group) }
         }

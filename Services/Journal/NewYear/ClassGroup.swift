@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import Kernel
 
 /// A group of pupils, existing or proposed: a whole class, a subgroup, or several classes merged.
 struct ClassGroup: Sendable {
@@ -13,6 +14,13 @@ struct ClassGroup: Sendable {
 }
 
 extension ClassGroup {
+    /// A subgroup that a change of year makes. Its identifier is derived, so that making it twice is once.
+    init(madeBy change: UUID, title: String, subject: String, classIDs: [UUID]) {
+        self.init(
+            id: .derived(from: change, "group \(classIDs.map(\.text)) \(subject) \(title.lowercased())"), kind: .subgroup,
+            title: title, subject: subject, classIDs: classIDs)
+    }
+
     /// Returns nil for a club, course or programme, which does not change with the year.
     init?(_ record: GroupRecord) {
         guard [.wholeClass, .subgroup, .merged].contains(record.kind) else { return nil }

@@ -14,6 +14,8 @@ struct FollowedChange: Sendable {
     let version: Int64
     /// How many times the change was applied, and the pupils' first day in their new classes; nil unless applied.
     let applied: (times: Int, day: Day)?
+    /// The first day in the new classes while the change waits for it; nil in every other state.
+    let scheduled: Day?
     let hasEnded: Bool
     let told: YearResultsChanged?
 
@@ -33,7 +35,10 @@ struct FollowedChange: Sendable {
     /// Returns the first row of `year_change` that `rest`, the SQL after the table's name, selects.
     private static func first(_ rest: SQL, in tx: borrowing Transaction) throws -> FollowedChange? {
         try tx.records(
-            "select id, school_id, year, version, application, applied_on, ended, told from year_change \(rest)", as: FollowedChange.self
+            """
+            select id, school_id, year, version, application, applied_on, scheduled_on, ended, told from year_change
+            \(rest)
+            """, as: FollowedChange.self
         ).first
     }
 
@@ -42,11 +47,18 @@ struct FollowedChange: Sendable {
         try first("where id = \(id) for update", in: tx)
     }
 
-    /// Returns the school's latest change of year that is applied and has not ended.
-    static func applied(at school: UUID, isLocking: Bool = false, in tx: borrowing Transaction) throws -> FollowedChange? {
+    /// Returns the school's latest change of year that is scheduled or applied, and has not ended.
+    static func confirmed(at school: UUID, isLocking: Bool = false, in tx: borrowing Transaction) throws -> FollowedChange? {
         let lock: SQL = isLocking ? "for update" : ""
-        return try first("where school_id = \(school) and applied_on is not null and not ended order by year desc limit 1 \(lock)", in: tx)
+        return try first(
+            """
+            where school_id = \(school) and coalesce(applied_on, scheduled_on) is not null and not ended
+            order by year desc limit 1 \(lock)
+            """, in: tx)
     }
+
+    /// Returns the first day of lessons for pupils who come into their new classes on `day`.
+    func firstLessons(from day: Day, _ calendar: SchoolCalendar) -> Day { max(day, calendar.firstDay(ofYearWith: july)) }
 
     /// Locks the school's groups and timetable, runs `body`, and publishes the changed groups and class days.
     ///
@@ -67,7 +79,7 @@ extension FollowedChange: Record {
         let day = try row["applied_on", as: Day?.self]
         try self.init(
             id: row["id"], school: row["school_id"], year: row["year"], version: row["version"],
-            applied: times.flatMap { times in day.map { (times, $0) } }, hasEnded: row["ended"],
-            told: row["told", as: JSON<YearResultsChanged>?.self]?.value)
+            applied: times.flatMap { times in day.map { (times, $0) } }, scheduled: row["scheduled_on"],
+            hasEnded: row["ended"], told: row["told", as: JSON<YearResultsChanged>?.self]?.value)
     }
 }

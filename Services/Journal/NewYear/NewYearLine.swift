@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A line for Identity's page that counts the classes without teachers or timetable after a change of year.
+/// A line for Identity's page that counts the classes without teachers or timetable in the new year.
 struct NewYearLine: Page {
     static let template = "new-year/line"
     let title: String
@@ -13,13 +13,13 @@ struct NewYearLine: Page {
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
-        let classes = try await database.read { try NewYearProposal.latest(at: school, in: $0)?.classes }
+        let gaps = try await database.read { tx in
+            try NewYearGaps(at: school, TimetableSnapshot.of(school: school, in: tx), in: tx)
+        }
         title = visit.tr("Groups and teachers of the new year")
         text =
-            classes.map { all in
-                visit.tr(
-                    "Classes that wait for their teachers: %@; without a timetable: %@.", all.count { !$0.isTaken },
-                    all.count { !$0.hasWeek })
+            gaps.map {
+                visit.tr("Classes that wait for their teachers: %@; without a timetable: %@.", $0.waiting, $0.withoutWeek)
             } ?? visit.tr("The pupils are in their old classes")
     }
 }

@@ -13,15 +13,17 @@ struct NewYearPage: Page {
         let detail: String
         let address: String
         let isTaken: Bool
-        /// How many subjects have no teacher; nil for none.
+        /// How many subjects have no teacher and how many subgroups no pupil; nil for none.
         let trouble: String?
     }
 
     static let template = "new-year/school"
     let title: String
     let section = "groups"
-    /// The new school year, as `2027/2028`; nil until a change of year is applied.
+    /// The new school year, as `2027/2028`; nil until a change of year is scheduled or applied.
     let year: String?
+    /// Says from when the accepted holds; nil once the change is applied.
+    let ahead: String?
     let saved: String?
     let address: String
     let yearChange: String
@@ -30,12 +32,25 @@ struct NewYearPage: Page {
     let classes: [Row]
     /// The message that counts the classes whose proposals are not accepted yet; nil when all are.
     let waiting: String?
+    /// Counts the pupils of accepted classes who can be put into the subgroups that they lack; nil for none.
+    let unplaced: String?
+    /// Names last year's teachers who have no gradebook; nil for none.
+    let idle: String?
     /// The classes without a timetable; nil when all have one.
     let withoutWeek: String?
+    /// A sentence for each class that is offered the week of another.
+    let borrowed: [String]
+    /// The label of the choice to exchange kept lessons that clash; nil where that would not help.
+    let rearranging: String?
+    /// Counts the clashes that the week has, or will have once it is kept and rearranged; nil for none.
+    let clashCount: String?
+    let clashes: [ClashRow]
     /// The address of the form that copies last year's timetable; nil while no class can use it.
     let keepWeek: String?
     let timetableFile: String
     let timetableLines: String
+    /// The address of the step that asks about clubs.
+    let clubs: String
 }
 
 extension NewYearPage {
@@ -43,38 +58,74 @@ extension NewYearPage {
         let school = try visit.uuid("school")
         let proposal = try await database.read { try NewYearProposal.latest(at: school, in: $0) }
         let all = proposal?.classes ?? []
+        let books = proposal?.books() ?? [:]
         let open = all.count { !$0.isTaken }
         let bare = all.filter { !$0.hasWeek }
         title = visit.tr("Groups and teachers of the new year")
         year = proposal.map { "\($0.change.year + 1)/\($0.change.year + 2)" }
+        ahead = proposal?.change.scheduled.map { day in
+            visit.tr("What you accept holds from %@. Teachers see their new pupils from that day on.", visit.format.date(day))
+        }
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         address = Routes.address("/journal/schools/{school}/new-year", school)
         yearChange = Routes.address("/identity/schools/{school}/year-change", school)
         nextTerms = Routes.address("/journal/schools/{school}/school-year/next", school)
         needsTerms = proposal?.hasTerms == false
-        classes = all.map { Self.row($0, proposal?.books(of: $0) ?? [], visit) }
+        classes = all.map { Self.row($0, books[$0.record.id] ?? [], isOpen: proposal?.isOpen($0) == true, visit) }
         waiting = open == 0 ? nil : visit.trn(open, "%d class waits for its teachers.", "%d classes wait for their teachers.")
+        let lacking = all.filter { $0.isTaken && !$0.isWithoutGroups }.flatMap { books[$0.record.id] ?? [] }.flatMap(\.pupils)
+        unplaced = lacking.isEmpty || open > 0 ? nil : visit.tr("Pupils without a subgroup: %@.", Set(lacking).count)
+        idle = proposal.flatMap { Self.idle($0, books, visit) }
         withoutWeek = bare.isEmpty ? nil : visit.tr("No timetable yet: %@.", bare.map(\.record.name.compact).joined(separator: ", "))
+        borrowed = bare.compactMap { one in
+            one.lender.map {
+                visit.tr("%@ is a new class: it gets the week of %@, without its rooms.", one.record.name.text, $0.name.text)
+            }
+        }
         keepWeek =
             bare.contains { $0.isTaken && !$0.oldWeek.isEmpty } ? Routes.address("/journal/schools/{school}/new-year/week", school) : nil
+        var week = proposal?.week(keptBy: bare, books)
+        let asItWas = week?.clashes.count ?? 0
+        week?.resolve()
+        let left = week?.clashes ?? []
+        rearranging =
+            left.count < asItWas
+            ? visit.tr("Let lessons change places within a class: clashes become %@ instead of %@", left.count, asItWas) : nil
+        clashCount = left.isEmpty ? nil : visit.tr("A teacher or a room is taken twice: %@", left.count)
+        clashes = left.prefix(ClashRow.maximumShown).compactMap { clash in proposal.map { ClashRow(clash, $0, visit) } }
         timetableFile = Routes.address("/journal/schools/{school}/timetable-files", school)
         timetableLines = Routes.address("/journal/schools/{school}/timetable-lines", school)
+        clubs = ClubsOfNewYear.address(school)
     }
 
-    private static func row(_ one: NewYearProposal.NewClass, _ books: [NewYearProposal.Book], _ visit: Visit) -> Row {
-        let named = books.filter { one.isTaken ? $0.teacher?.reason == .entered : $0.teacher != nil }
-        let teachers = Set(named.compactMap(\.teacher?.id)).count
-        let lacking = books.count - named.count
-        let (groups, plans) = one.isTaken ? (0, 0) : (books.count { !$0.pupils.isEmpty }, books.count { $0.plan != nil })
+    /// Returns the sentence that names last year's teachers who have no gradebook in the new year.
+    private static func idle(_ proposal: NewYearProposal, _ books: [UUID: [NewYearProposal.Book]], _ visit: Visit) -> String? {
+        let busy = books.values.joined().flatMap { book in
+            proposal.entered(book.group.id, book.subject).teachers + [book.teacher?.id].compactMap(\.self)
+        }
+        let idle = Set(proposal.lastYearsTeachers).subtracting(busy)
+        let names = proposal.staff.filter { idle.contains($0.id) }.map(\.name.initials)
+        return names.isEmpty ? nil : visit.tr("Without a gradebook in the new year: %@", names.joined(separator: ", "))
+    }
+
+    private static func row(_ one: NewYearProposal.NewClass, _ books: [NewYearProposal.Book], isOpen: Bool, _ visit: Visit) -> Row {
+        let teachers = Set(books.compactMap(\.teacher?.id)).count
+        let lacking = books.count { $0.teacher == nil }
+        let groups = books.count { !$0.members.isEmpty || !one.isTaken && !$0.pupils.isEmpty }
+        let empty = books.count { $0.isEmpty(isTaken: one.isTaken) }
+        let plans = books.count { $0.plan != nil }
         let detail: [String?] = [
             NewClassPage.origin(of: one, visit), visit.tr("teachers: %@", teachers), groups == 0 ? nil : visit.tr("subgroups: %@", groups),
             plans == 0 ? nil : visit.tr("plans: %@", plans),
         ]
+        let troubles: [String] = [
+            lacking == 0 ? nil : visit.tr("no teacher: %@", lacking), empty == 0 ? nil : visit.tr("empty subgroups: %@", empty),
+        ].compactMap(\.self)
         return Row(
             title: one.record.name.text, detail: detail.compactMap(\.self).joined(separator: " · "),
-            address: one.isTaken
-                ? Routes.address("/journal/classes/{class}/groups", one.record.id)
-                : Routes.address("/journal/classes/{class}/new-year", one.record.id),
-            isTaken: one.isTaken, trouble: lacking == 0 ? nil : visit.tr("no teacher: %@", lacking))
+            address: isOpen
+                ? Routes.address("/journal/classes/{class}/new-year", one.record.id)
+                : Routes.address("/journal/classes/{class}/groups", one.record.id),
+            isTaken: one.isTaken, trouble: troubles.isEmpty ? nil : troubles.joined(separator: ", "))
     }
 }

@@ -9,13 +9,37 @@ struct TakeProposal {
     let proposal: NewYearProposal
     private var change: FollowedChange { proposal.change }
 
-    /// Stores the proposed groups, pupils, teachers and plans of classes whose proposals were not accepted before.
+    /// Stores the groups, pupils, teachers and plans that are proposed for some classes, or chosen for them.
+    ///
+    /// - Parameter withoutGroups: whether the school divides these classes anew.
+    /// - Returns: the groups that changed.
+    func take(
+        _ books: [NewYearProposal.Book], of classes: [UUID], withoutGroups: Bool = false, in tx: borrowing Transaction
+    ) throws -> Set<UUID> {
+        try tx.execute(
+            """
+            insert into new_class (change_id, class_id, without_groups)
+            select \(change.id), unnest(\(classes)::uuid[]), \(withoutGroups)
+            on conflict (change_id, class_id) do update set without_groups = excluded.without_groups
+            """)
+        let filled = try fill(books, in: tx)
+        // A group of several classes is among the books of each, and gets one teacher.
+        var known: Set<UUID> = []
+        let books = books.filter { known.insert($0.row).inserted }
+        try copyPlans(of: books, in: tx)
+        return try filled.union(name(books.filter { $0.teacher?.reason != .entered }, in: tx))
+    }
+
+    /// Puts the pupils of accepted classes who lack a compulsory subject into its subgroups.
     ///
     /// - Returns: the groups that changed.
-    func take(_ books: [NewYearProposal.Book], of classes: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
+    func fillAccepted(_ books: [UUID: [NewYearProposal.Book]], in tx: borrowing Transaction) throws -> Set<UUID> {
+        try fill(proposal.classes.filter { $0.isTaken && !$0.isWithoutGroups }.flatMap { books[$0.record.id] ?? [] }, in: tx)
+    }
+
+    /// Makes the new subgroups, and adds the proposed pupils to theirs.
+    private func fill(_ books: [NewYearProposal.Book], in tx: borrowing Transaction) throws -> Set<UUID> {
         let id = change.id
-        let day = proposal.day
-        try tx.execute("insert into new_class (change_id, class_id) select \(id), unnest(\(classes)::uuid[]) on conflict do nothing")
         for book in books where book.isNew {
             // An undo has ended the one that was taken before.
             try tx.execute(
@@ -29,26 +53,50 @@ struct TakeProposal {
         try tx.execute(
             """
             insert into study_group_member (group_id, person_id, from_on, taken_with_change)
-            select group_id, person_id, \(day), \(id)
+            select group_id, person_id, \(proposal.day), \(id)
             from unnest(\(places.map(\.group))::uuid[], \(places.map(\.pupil))::uuid[]) as place (group_id, person_id)
             on conflict do nothing
             """)
-        // A group of several classes is among the books of each, and gets one teacher.
-        var known: Set<UUID> = []
-        let books = books.filter { known.insert($0.row).inserted }
-        let named = books.compactMap { book in
-            book.teacher.flatMap { $0.reason == .entered ? nil : (group: book.group.id, teacher: $0.id, subject: book.subject) }
+        return Set(books.filter(\.isNew).map(\.group.id) + places.map(\.group))
+    }
+
+    /// Appoints the gradebooks' teachers, or notes them for the day of the change if that is still ahead.
+    ///
+    /// The new year's lessons that have no teacher, or the one who was accepted before, get him too.
+    private func name(_ books: [NewYearProposal.Book], in tx: borrowing Transaction) throws -> [UUID] {
+        let id = change.id
+        let named: SQL = """
+            unnest(\(books.map(\.group.id))::uuid[], \(books.map(\.subject))::text[], \(books.map(\.teacher?.id))::uuid[])
+                as named (group_id, subject, person_id)
+            """
+        try tx.execute(
+            """
+            update timetable_line l set teacher_ids = array_remove(array[named.person_id], null) from \(named)
+            where l.school_id = \(change.school) and l.from_on >= \(change.july)
+                and (l.group_id, l.subject) = (named.group_id, named.subject)
+                and l.teacher_ids <@ array(
+                    select p.person_id from planned_teacher p
+                    where (p.change_id, p.group_id, p.subject) = (\(id), l.group_id, l.subject))
+            """)
+        guard proposal.isAhead else {
+            return try tx.rows(
+                """
+                insert into study_group_teacher (group_id, person_id, subject, from_on, by_timetable, taken_with_change)
+                select group_id, person_id, subject, \(proposal.day), false, \(id) from \(named) where person_id is not null
+                on conflict do nothing returning group_id
+                """, as: UUID.self)
         }
         try tx.execute(
             """
-            insert into study_group_teacher (group_id, person_id, subject, from_on, by_timetable, taken_with_change)
-            select group_id, person_id, subject, \(day), false, \(id)
-            from unnest(\(named.map(\.group))::uuid[], \(named.map(\.teacher))::uuid[], \(named.map(\.subject))::text[])
-                as named (group_id, person_id, subject)
-            on conflict do nothing
+            delete from planned_teacher p using \(named)
+            where p.change_id = \(id) and (p.group_id, p.subject) = (named.group_id, named.subject)
             """)
-        try copyPlans(of: books, in: tx)
-        return Set(books.filter(\.isNew).map(\.group.id) + places.map(\.group) + named.map(\.group))
+        try tx.execute(
+            """
+            insert into planned_teacher (change_id, group_id, subject, person_id)
+            select \(id), group_id, subject, person_id from \(named) where person_id is not null
+            """)
+        return []
     }
 
     /// Copies last year's lesson plans into the new year, each once however many gradebooks follow it.
@@ -80,18 +128,31 @@ struct TakeProposal {
     }
 
     /// Copies last year's timetable, with the new teachers, to the accepted classes that have no timetable.
-    func keepWeek(in tx: borrowing Transaction) throws {
-        let lines = Set(proposal.classes.filter { $0.isTaken && !$0.hasWeek }.flatMap(\.oldWeek)).sorted { $0.id < $1.id }
-        let named = lines.flatMap { line in proposal.entered(line.group, line.subject).map { (line: line.id, teacher: $0) } }
+    ///
+    /// - Parameter isRearranged: whether lessons that clash change places with others of their class.
+    /// - Returns: the groups that changed.
+    func keepWeek(isRearranged: Bool, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let books = proposal.books()
+        let keeping = proposal.classes.filter { $0.isTaken && !$0.hasWeek }
+        var week = proposal.week(keptBy: keeping, books)
+        if isRearranged { week.resolve() }
+        var needed = keeping.filter(\.isWithoutGroups).flatMap { books[$0.record.id] ?? [] }
+        for index in needed.indices { needed[index].pupils = [] }
+        let changed = try fill(needed, in: tx).union(fillAccepted(books, in: tx))
+        let lines = week.kept
         try tx.execute(
             """
             insert into timetable_line
                 (id, school_id, group_id, weekday, number, subject, rooms, teacher_ids, weeks, from_on, taken_with_change)
-            select copy.id, school_id, group_id, weekday, number, subject, rooms, array(
-                select teacher from unnest(\(named.map(\.line))::uuid[], \(named.map(\.teacher))::uuid[]) as named (line, teacher)
-                where line = l.id order by teacher), weeks, \(proposal.firstDay), \(change.id)
-            from unnest(\(lines.map { _ in UUID.v7() })::uuid[], \(lines.map(\.id))::uuid[]) as copy (id, of_id)
-            join timetable_line l on l.id = copy.of_id
+            select id, \(change.school), group_id, weekday, number, subject,
+                array(select jsonb_array_elements_text(\(JSON(lines.map(\.rooms)))::jsonb -> (place::integer - 1))),
+                array(select jsonb_array_elements_text(\(JSON(lines.map(\.teachers)))::jsonb -> (place::integer - 1))::uuid),
+                weeks, \(proposal.firstDay), \(change.id)
+            from unnest(
+                \(lines.map { _ in UUID.v7() })::uuid[], \(lines.map(\.group))::uuid[], \(lines.map(\.weekday))::integer[],
+                \(lines.map(\.number))::integer[], \(lines.map(\.subject))::text[], \(lines.map(\.weeks.text))::text[]
+            ) with ordinality as line (id, group_id, weekday, number, subject, weeks, place)
             """)
+        return changed
     }
 }

@@ -11,20 +11,22 @@ struct TurnYear {
     let change: FollowedChange
 
     /// Ends last year's timetable lines and teacher assignments, and closes the year; the new year's entries stay.
+    /// The teachers who were accepted ahead are appointed.
     ///
     /// - Returns: the groups that changed.
     func apply(on day: Day, at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
         let id = change.id
         let school = change.school
         let july = min(change.july, day)
-        let next = change.year + 1
-        let goesOn: SQL = "school_id = \(school) and (until_on is null or until_on >= \(day))"
-        try tx.execute("update timetable_line set named_for = \(next) where \(goesOn) and from_on >= \(july)")
-        try tx.execute(
-            """
-            update timetable_line set until_before_change = until_on, until_on = \(day - 1), ended_by_change = \(id)
-            where \(goesOn) and named_for is distinct from \(next)
-            """)
+        // A week that was entered while the change was scheduled stands in place of last year's, also after an undo.
+        if change.scheduled == nil {
+            try tx.execute(
+                """
+                update timetable_line set named_for = \(change.year + 1)
+                where school_id = \(school) and (until_on is null or until_on >= \(day)) and from_on >= \(july)
+                """)
+        }
+        try endLines(before: day, in: tx)
         let ended = try tx.rows(
             """
             update study_group_teacher set until_on = \(day - 1), ended_by_change = \(id)
@@ -33,9 +35,39 @@ struct TurnYear {
                 and until_on is null and (from_on is null or from_on < \(july))
             returning group_id
             """, as: UUID.self)
+        let appointed = try tx.rows(
+            """
+            with planned as (delete from planned_teacher where change_id = \(id) returning group_id, person_id, subject)
+            insert into study_group_teacher (group_id, person_id, subject, from_on, by_timetable, taken_with_change)
+            select group_id, person_id, subject, \(day), false, \(id) from planned
+            on conflict do nothing returning group_id
+            """, as: UUID.self)
         try ClosedYears.close(through: change.year, school: school, change: id, at: now, in: tx)
         let clubs = ClubsOfNewYear(change: id, school: school, year: change.year, day: day, coming: nil)
-        return try TurnClubs.carryOut(clubs, from: day, in: tx).union(ended)
+        return try TurnClubs.carryOut(clubs, from: day, in: tx).union(ended + appointed)
+    }
+
+    private func endLines(before day: Day, in tx: borrowing Transaction) throws {
+        let isEnded: SQL = TimetableLine.isEnded(by: .init(year: change.year, day: day))
+        try tx.execute(
+            """
+            update timetable_line
+            set until_before_change = until_on, until_on = \(day - 1), ended_by_change = \(change.id)
+            where school_id = \(change.school) and \(isEnded)
+            """)
+    }
+
+    /// Takes back what was accepted for a change that is scheduled no longer. As after an undo, a week that was edited
+    /// or imported stays, in place of last year's.
+    ///
+    /// - Returns: the groups that changed.
+    func withdraw(from day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
+        try endLines(before: day, in: tx)
+        try restoreLines(in: tx)
+        try forgetPlans(in: tx)
+        try tx.execute("delete from planned_teacher where change_id = \(change.id)")
+        try tx.execute("delete from new_class where change_id = \(change.id)")
+        return try restoreMembers(leftOn: day, ofSubgroupsOnly: true, in: tx).union(endFoundedGroups(in: tx))
     }
 
     /// Undoes the change of year and all accepted proposals; what people have entered themselves since stays.
@@ -105,7 +137,9 @@ struct TurnYear {
     /// A pupil returns only if he is in the group's class again.
     ///
     /// - Returns: the groups that changed.
-    private func restoreMembers(leftOn day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
+    private func restoreMembers(
+        leftOn day: Day, ofSubgroupsOnly: Bool = false, in tx: borrowing Transaction
+    ) throws -> Set<UUID> {
         let taken = try tx.rows(
             "delete from study_group_member where \(isOfSchool) and taken_with_change = \(change.id) returning group_id", as: UUID.self)
         let pupils = try Directory.pupils(ofSchool: change.school, in: tx).compactMap { pupil in
@@ -117,7 +151,7 @@ struct TurnYear {
             update study_group_member m set until_on = null
             from unnest(\(pupils.map(\.id))::uuid[], \(pupils.map(\.home))::uuid[]) as pupil (id, class_id), study_group g
             where m.person_id = pupil.id and m.until_on = \(day - 1) and g.id = m.group_id and not g.ended
-                and (g.class_ids = '{}' or pupil.class_id = any(g.class_ids))
+                and (g.kind = 'subgroup' or \(!ofSubgroupsOnly)) and (g.class_ids = '{}' or pupil.class_id = any(g.class_ids))
                 and not exists (
                     select from study_group_member again
                     where (again.group_id, again.person_id) = (m.group_id, m.person_id) and again.until_on is null)

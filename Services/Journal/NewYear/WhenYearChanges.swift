@@ -6,6 +6,8 @@ import Messaging
 import Postgres
 
 /// Consumes a school's change of year (MV-11, MV-12): applies it once each time it is applied, and reverts an undo.
+///
+/// What is prepared for a scheduled change follows its day and its plan, and goes with its withdrawal.
 package enum WhenYearChanges {
     package static let hearing = Hearing(
         queue: "journal.years", [.each(YearChangeChanged.self) { try react(to: $0, at: Date(), in: $1, $2) }])
@@ -32,12 +34,25 @@ package enum WhenYearChanges {
         }
         // An undo whose application was never heard has still taken pupils out of their groups and put them back into their classes.
         let isMissed = event.state == .undone && known.applied == nil && known.version < heard.version
-        if !isSame || isMissed {
+        let scheduled = event.state == .scheduled && !event.ended && event.coming != nil ? event.day : nil
+        if scheduled != known.scheduled {
+            try tx.execute("update year_change set scheduled_on = \(scheduled) where id = \(known.id)")
+        }
+        if !isSame || isMissed || scheduled != nil || known.scheduled != nil {
             let turn = TurnYear(change: known)
+            let prepared = PreparedYear(change: known)
             try known.rearrange(at: now, in: tx, outbox) {
                 var changed: Set<UUID> = []
-                if let undone = known.applied?.day ?? (isMissed ? event.day : nil) { changed = try turn.takeBack(of: undone, in: tx) }
-                if let day { changed.formUnion(try turn.apply(on: day, at: now, in: tx)) }
+                if let was = known.scheduled {
+                    let next = scheduled ?? day
+                    changed = try next.map { try prepared.move(from: was, to: $0, in: tx) } ?? turn.withdraw(from: was, in: tx)
+                    changed.formUnion(try prepared.dropStrays(in: tx))
+                }
+                if !isSame || isMissed, let undone = known.applied?.day ?? (isMissed ? event.day : nil) {
+                    changed.formUnion(try turn.takeBack(of: undone, in: tx))
+                }
+                if !isSame, let day { changed.formUnion(try turn.apply(on: day, at: now, in: tx)) }
+                if known.scheduled != nil, scheduled ?? day != nil { changed.formUnion(try prepared.fillSubgroups(in: tx)) }
                 return changed
             }
         }

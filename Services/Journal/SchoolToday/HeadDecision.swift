@@ -41,7 +41,7 @@ struct HeadDecision: Encodable, Sendable, Equatable {
         let lacking: [UnplacedPupils.Division] = unplaced.lacking
         guard let first = lacking.first, let pupil = first.pupils.first else { return nil }
         let more: String? = lacking.count > 1 || first.pupils.count > 1 ? "…" : nil
-        let detail: [String?] = [first.isEmpty ? nil : pupil.listedName, pupil.className?.text, first.subject, more]
+        let detail: [String?] = [first.isEmpty ? nil : pupil.listedName, first.className?.text, first.subject, more]
         return HeadDecision(
             text: visit.trn(unplaced.count, "%d pupil is in no subgroup", "%d pupils are in no subgroup"),
             detail: detail.compactMap(\.self).joined(separator: ", "), action: visit.tr("Place them"),

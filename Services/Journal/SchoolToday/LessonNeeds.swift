@@ -7,9 +7,6 @@ import Web
 
 /// Journal's lines of what a school still needs: year, bells, timetable and groups.
 struct LessonNeeds {
-    /// For how many days after a change of year its page is where classes get their week.
-    private static let daysOfNewYear: Int = 60
-
     private let timetable: SchoolTimetable
     /// The classes that have pupils.
     private let classes: [UUID]
@@ -77,7 +74,8 @@ struct LessonNeeds {
         let count: Int = withoutWeek.count
         guard count > 0 else { return nil }
         let missing: String = visit.tr("Classes without a timetable: %@.", count)
-        if let turn: Day = calendar.lastTurn, visit.today <= turn + Self.daysOfNewYear {
+        let turn: Day? = calendar.scheduledTurn?.day ?? calendar.lastTurn
+        if let turn, visit.today <= turn + SchoolCalendar.daysOfNewYear {
             let newYear: String = Routes.address("/journal/schools/{school}/new-year", school)
             return .init(missing, at: newYear, needing: .changeYear)
         }

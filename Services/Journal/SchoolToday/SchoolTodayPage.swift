@@ -35,6 +35,8 @@ struct SchoolTodayPage: Page {
     let warnings: String?
     /// The school's identifier, where the reader sees the list of what it still needs.
     let needs: UUID?
+    /// The list of what is unready for the new school year; nil outside the season of its change.
+    let newYear: Part?
     let decisions: [HeadDecision]
     let otherDecisions: Part
     let presence: SchoolPresence?
@@ -111,6 +113,11 @@ extension SchoolTodayPage {
         search = SchoolSearchForm(id)
         warnings = read.administers ? Routes.address("/identity/schools/{school}/warnings", id) : nil
         needs = read.seesNeeds ? id : nil
+        let unready = Part(
+            title: visit.tr("Not ready for the new year yet"),
+            fragment: Routes.address("/journal/schools/{school}/new-year/needs", id),
+            address: Routes.address("/identity/schools/{school}/year-change", id))
+        newYear = read.timetable.calendar.yearThatEnds(on: visit.today) == nil ? nil : unready
         decisions = [
             HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit),
             HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),
@@ -153,9 +160,8 @@ extension SchoolTodayPage {
         let time = visit.zone.timeOfDay(of: visit.now)
         let held = day.meetings.filter(\.slot.isHeld)
         guard !held.isEmpty else {
-            let holidays = day.timetable.calendar.holidays(inYearWith: day.day).first { $0.first <= day.day && day.day <= $0.last }
-            guard let holidays, holidays.first < holidays.last else { return visit.tr("There are no lessons today.") }
-            return visit.tr("Holidays through %@.", visit.format.date(holidays.last))
+            let holidays = day.timetable.calendar.holidayWords(on: day.day, visit)
+            return holidays.map { $0 + "." } ?? visit.tr("There are no lessons today.")
         }
         let bells = held.compactMap { meeting in
             day.timetable.bell(meeting.slot.number, of: meeting.classes[0], on: day.day).map { (number: meeting.slot.number, bell: $0) }

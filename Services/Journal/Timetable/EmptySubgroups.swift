@@ -27,7 +27,7 @@ package struct EmptySubgroups: Encodable, Sendable, Equatable {
         let count: Int = Set(empty.flatMap { $0.groups.map(\.id) }).count
         words = visit.trn(count, "%d subgroup has no pupils", "%d subgroups have no pupils")
         let named: [String] = empty.prefix(Self.maximumNamed).map {
-            "\($0.pupils.first?.className?.text ?? "") \($0.subject)"
+            "\($0.className?.text ?? "") \($0.subject)"
         }
         which = (named + (empty.count > named.count ? ["…"] : [])).joined(separator: ", ")
         let mayDeal: Bool = mayManage && empty.contains(where: \.isCompulsory)

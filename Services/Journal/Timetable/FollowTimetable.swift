@@ -6,15 +6,23 @@ import Postgres
 /// Updates the teachers of a school's groups from its timetable, after making sure that every class is a group.
 ///
 /// A teacher may write in a class's gradebook exactly as long as the timetable names him.
-/// Before a school year begins, the timetable of its first day counts.
+/// Before a school year begins, the timetable of its first day counts, but not while the classes still have last
+/// year's pupils: next year's teachers must not see those.
 package struct FollowTimetable {
     let school: UUID
 
     package init(school: UUID) { self.school = school }
 
+    /// Returns the day whose timetable names today's teachers.
+    private static func day(followedOn today: Day, _ calendar: SchoolCalendar) -> Day {
+        if let turn = calendar.scheduledTurn { return min(today, turn.day - 1) }
+        let begin: Day = calendar.firstDay(ofYearWith: today)
+        return calendar.awaitedTurns.contains(begin.year - 1) ? today : max(today, begin)
+    }
+
     package func run(at now: Date, in transaction: borrowing Transaction) throws {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        let day = max(today, try SchoolCalendar.of(school: school, in: transaction).firstDay(ofYearWith: today))
+        let day = Self.day(followedOn: today, try SchoolCalendar.of(school: school, in: transaction))
         let holds: SQL = "(s.from_on is null or s.from_on <= \(day)) and (s.until_on is null or s.until_on >= \(day))"
         // In an array: by a join the server would read the teachers of all schools for each school.
         let isOfSchool: SQL = "t.group_id = any(array(select id from study_group where school_id = \(school)))"

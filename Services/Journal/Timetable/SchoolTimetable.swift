@@ -184,6 +184,11 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// Whether anybody has said when a class has lessons.
     func hasLessons(_ schoolClass: UUID) -> Bool { lines[schoolClass]?.isEmpty == false }
 
+    /// Whether a class, or for nil any class, has a timetable that holds on a day, whichever weekdays it fills.
+    func hasWeek(_ schoolClass: UUID?, on day: Day) -> Bool {
+        (schoolClass.map { [lines[$0] ?? []] } ?? Array(lines.values)).joined().contains { $0.holds(on: day) }
+    }
+
     /// The lessons about which something is otherwise on a day.
     func changed(on day: Day) -> Set<UUID> { Set((changes[day] ?? []).map(\.lesson)) }
 
@@ -271,17 +276,15 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// What a class learned as a whole at any time of the school year of a day, in the alphabet; of a group, what that learned.
     package func subjects(of schoolClass: UUID, part: UUID? = nil, inYearWith day: Day) -> [String] {
-        let begin = calendar.firstDay(ofYearWith: day)
-        let own = (lines[schoolClass] ?? []).filter { line in
-            line.group == part ?? schoolClass && line.until.map { $0 >= begin } ?? true
-        }
+        let year = calendar.studyYear(with: day)
+        let own = (lines[schoolClass] ?? []).filter { $0.group == part ?? schoolClass && $0.holds(within: year) }
         return Set(own.map(\.subject)).sorted()
     }
 
     /// The groups of a class that have lessons of their own in the school year of a day.
     package func parts(of schoolClass: UUID, inYearWith day: Day) -> [Part] {
-        let begin = calendar.firstDay(ofYearWith: day)
-        let groups = Set((lines[schoolClass] ?? []).filter { $0.until.map { $0 >= begin } ?? true }.map(\.group))
+        let year = calendar.studyYear(with: day)
+        let groups = Set((lines[schoolClass] ?? []).filter { $0.holds(within: year) }.map(\.group))
         return groups.compactMap { parts[$0] }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }
     }
 

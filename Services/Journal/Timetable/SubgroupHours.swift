@@ -7,11 +7,16 @@ struct SubgroupHours: Sendable {
 
     /// Takes the timetable's lines that hold on a day or later in its school year.
     init(_ timetable: SchoolTimetable, from day: Day) {
-        let divided: [TimetableLine] = timetable.lines(inYearWith: day).filter { line in
-            timetable.part(line.group)?.isWhole == false && day <= (line.until ?? day)
-        }
-        lines = Dictionary(grouping: divided, by: \.group)
+        // What is prepared for the classes' next pupils is nothing to the present ones.
+        let turn: Day? = timetable.calendar.scheduledTurn.flatMap { day < $0.day ? $0.day : nil }
+        self.init(
+            timetable.lines(inYearWith: day).filter { line in
+                timetable.part(line.group)?.isWhole == false && day <= (line.until ?? day)
+                    && turn.map { (line.from ?? day) < $0 } ?? true
+            })
     }
+
+    init(_ divided: [TimetableLine]) { lines = Dictionary(grouping: divided, by: \.group) }
 
     /// The groups that have lessons.
     var groups: [UUID] { lines.keys.sorted() }

@@ -13,7 +13,11 @@ import Synchronization
 /// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {
     /// All timetable lines of the school, ended ones included, sorted by weekday and number.
+    ///
+    /// Those that a scheduled change of year will end have that end already, so that a withdrawal has nothing to restore.
     let lines: [TimetableLine]
+    /// The same lines with the ends that are stored.
+    let storedLines: [TimetableLine]
     let clubs: ClubTimetable
     private let whole: SchoolTimetable
     /// The timetable of each class or group, with the lessons of its subgroups, by its ID.
@@ -35,7 +39,8 @@ final class TimetableSnapshot: Sendable {
     private init(school: UUID, in transaction: borrowing Transaction) throws {
         let bells = try SchoolBells.read(school: school, in: transaction)
         let calendar = try SchoolCalendar.read(school: school, in: transaction)
-        let lines = try TimetableLine.read(school: school, in: transaction)
+        let stored = try TimetableLine.read(school: school, in: transaction)
+        let lines = try Self.ending(stored, of: school, with: calendar.scheduledTurn, in: transaction)
         let changes = try LessonChange.read(school: school, in: transaction)
         let parts = try Self.parts(of: Array(Set(lines.map(\.group) + changes.map(\.group))), in: transaction)
         func timetable(_ lines: [TimetableLine], _ changes: [LessonChange]) -> SchoolTimetable {
@@ -46,10 +51,27 @@ final class TimetableSnapshot: Sendable {
         for line in lines { for id in concerned(by: line.group) { own[id, default: ([], [])].lines.append(line) } }
         for change in changes { for id in concerned(by: change.group) { own[id, default: ([], [])].changes.append(change) } }
         self.lines = lines
+        storedLines = stored
         clubs = try ClubTimetable.read(school: school, calendar, in: transaction)
         whole = timetable(lines, changes)
         narrowed = own.mapValues { timetable($0.lines, $0.changes) }
         empty = timetable([], [])
+    }
+
+    private static func ending(
+        _ lines: [TimetableLine], of school: UUID, with turn: SchoolCalendar.ScheduledTurn?,
+        in transaction: borrowing Transaction
+    ) throws -> [TimetableLine] {
+        guard let turn else { return lines }
+        let ended: Set<UUID> = Set(
+            try transaction.rows(
+                "select id from timetable_line where school_id = \(school) and \(TimetableLine.isEnded(by: turn))",
+                as: UUID.self))
+        return lines.map { line in
+            var line = line
+            if ended.contains(line.id) { line.until = turn.day - 1 }
+            return line
+        }
     }
 
     private static func parts(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: SchoolTimetable.Part] {

@@ -10,6 +10,8 @@ package struct UnplacedPupils: Sendable {
     /// One subject for which a class is divided.
     package struct Division: Sendable {
         package let classID: UUID
+        /// In the summer before a scheduled change of year, the class that its pupils will be in.
+        package let className: ClassName?
         package let subject: String
         /// The subgroups that have lessons, by title.
         package let groups: [GroupRecord]
@@ -37,14 +39,26 @@ package struct UnplacedPupils: Sendable {
         let groups: [GroupRecord] = try Directory.groups(hours.groups, in: tx).values
             .filter { $0.kind == .subgroup }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }
         memberships = try GroupPeople.learners(of: groups.map(\.id), in: tx)
+        let pupils: [ChildRecord] = try groups.isEmpty ? [] : Directory.pupils(ofSchool: timetable.school, in: tx)
+        let isAhead: Bool = timetable.calendar.scheduledTurn.map { $0.day <= day } ?? false
+        let coming: ComingClasses? = try isAhead ? Directory.comingYear(at: timetable.school, in: tx) : nil
+        let classes: [ClassRecord] = try coming.map { try Directory.classes($0.classIDs, in: tx) } ?? []
         var own: [UUID: Set<UUID>] = [:]
+        let homes: [UUID: [UUID]] = Dictionary(groups.map { ($0.id, $0.classIDs) }) { $1 }
         for stay in memberships where day <= (stay.until ?? day) {
+            // The places in his present class end with the change.
+            if let coming, coming.classID(of: stay.personID).flatMap({ homes[stay.groupID]?.contains($0) }) != true {
+                continue
+            }
             own[stay.personID, default: []].insert(stay.groupID)
         }
-        let pupils: [ChildRecord] = try groups.isEmpty ? [] : Directory.pupils(ofSchool: timetable.school, in: tx)
         var divisions: [Division] = []
-        for (home, classmates) in Dictionary(grouping: pupils, by: \.classID) {
+        let byClass: [UUID?: [ChildRecord]] = Dictionary(grouping: pupils) { pupil in
+            coming == nil ? pupil.classID : coming?.classID(of: pupil.id)
+        }
+        for (home, classmates) in byClass {
             guard let home else { continue }
+            let name: ClassName? = classes.first { $0.id == home }?.name ?? classmates.first?.className
             let dividing: [GroupRecord] = groups.filter { $0.classIDs.contains(home) }
             for (subject, groups) in Dictionary(grouping: dividing, by: { $0.subject ?? "" }) {
                 let ids: [UUID] = groups.map(\.id)
@@ -56,7 +70,7 @@ package struct UnplacedPupils: Sendable {
                 guard !free.isEmpty else { continue }
                 divisions.append(
                     Division(
-                        classID: home, subject: subject, groups: groups, pupils: Self.sorted(free),
+                        classID: home, className: name, subject: subject, groups: groups, pupils: Self.sorted(free),
                         isEmpty: outside.count == classmates.count))
             }
         }
@@ -71,8 +85,7 @@ package struct UnplacedPupils: Sendable {
 
     private static func precedes(_ one: Division, _ other: Division) -> Bool {
         guard one.classID != other.classID else { return one.subject < other.subject }
-        guard let first = one.pupils.first?.className, let second = other.pupils.first?.className, first != second
-        else {
+        guard let first = one.className, let second = other.className, first != second else {
             return one.classID < other.classID
         }
         return first < second
@@ -101,11 +114,11 @@ package struct UnplacedPupils: Sendable {
         var places: [(pupil: UUID, group: UUID)] = []
         for division in lacking where division.isEmpty {
             let groups: [GroupRecord] = division.groups
-            let isByGender: Bool = Set(groups.compactMap(Self.gender)).count == 2
+            let isByGender: Bool = Set(groups.map(\.title).compactMap(Self.gender)).count == 2
             for (index, pupil) in division.pupils.enumerated() {
                 let first: Int = index * groups.count / division.pupils.count
                 let chosen: GroupRecord? = (groups[first...] + groups[..<first]).first { group in
-                    (!isByGender || pupil.gender != nil && Self.gender(of: group) == pupil.gender)
+                    (!isByGender || pupil.gender != nil && Self.gender(of: group.title) == pupil.gender)
                         && hours.isFree(for: group.id, beside: own[pupil.id] ?? [])
                 }
                 guard let chosen else { continue }
@@ -116,8 +129,9 @@ package struct UnplacedPupils: Sendable {
         try place(places, in: tx)
     }
 
-    private static func gender(of group: GroupRecord) -> Gender? {
-        let words: [String] = group.title.foldedWords
+    /// Returns whom a subgroup is for, if its title says so.
+    static func gender(of title: String) -> Gender? {
+        let words: [String] = title.foldedWords
         if words.contains(where: { $0.hasPrefix("мальч") || $0.hasPrefix("юнош") || $0 == "boys" }) { return .male }
         return words.contains { $0.hasPrefix("девоч") || $0.hasPrefix("девуш") || $0 == "girls" } ? .female : nil
     }

@@ -161,8 +161,7 @@ struct LessonMaterial: Sendable {
 
     /// Changed bells from the day itself on, holidays and the first day back.
     func unusualDays(of child: ChildRecord) -> [UnusualDay] {
-        guard let home = homes[child.id] else { return [] }
-        return published.calendar(of: home, at: child.schoolID).unusualDays(from: day) { hours(of: child, on: $0) }
+        published.unusualDays(of: child, in: homes[child.id], from: day) { hours(of: child, on: $0) }
     }
 
     /// The lessons of a child's class and groups that are written down, in their order.

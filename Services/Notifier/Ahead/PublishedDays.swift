@@ -131,23 +131,40 @@ struct PublishedDays: Sendable {
         return present.filter { $0.day < turn.day } + next.filter { $0.day >= turn.day }
     }
 
-    /// Returns the children's groups on their first day in the next class, for those whose old class has no lessons left.
+    /// Returns the children's subgroups on their first day in the next class, for those whose old class has no lessons left.
     func groupsAfterTurn(of children: [ChildRecord], in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
-        var waiting: [Day: [UUID]] = [:]
+        var waiting: [UUID: Turn] = [:]
         for child in children {
             guard let turn = turns[child.id] else { continue }
             let isOver: Bool = days(of: child.id, in: child.classID).allSatisfy { $0.day >= turn.day || $0.lessons.isEmpty }
-            if isOver { waiting[turn.day, default: []].append(child.id) }
+            if isOver { waiting[child.id] = turn }
         }
-        var found: [UUID: [UUID: String]] = [:]
-        for (day, ids) in waiting {
-            let groups: [UUID: [UUID: String]] = try Directory.groups(beside: ids, on: day, in: tx)
-            for id in ids { found[id] = groups[id] ?? [:] }
-        }
-        return found
+        guard !waiting.isEmpty else { return [:] }
+        let all: [(key: UUID, value: Turn)] = Array(waiting)
+        // `Directory.groups(beside:)` knows only the groups of a pupil's present class.
+        let rows: [(UUID, UUID, String)] = try tx.rows(
+            """
+            select s.person_id, s.group_id, coalesce(s.subject, '') as subject
+            from unnest(\(all.map(\.key))::uuid[], \(all.map(\.value.classID))::uuid[], \(all.map(\.value.day))::date[])
+                as turn (person_id, class_id, day)
+            join \(Directory.subgroupPlaces) s on s.person_id = turn.person_id and turn.class_id = any(s.class_ids)
+            where s.until_on is null or s.until_on >= turn.day
+            """, as: UUID.self, UUID.self, String.self)
+        return rows.reduce(into: waiting.mapValues { _ in [:] }) { $0[$1.0]?[$1.1] = $1.2 }
     }
 
-    func calendar(of schoolClass: UUID, at school: UUID) -> ClassCalendar {
+    /// Returns a child's changed bells, holidays and first day back. Those after he has left are nothing to him.
+    func unusualDays(
+        of child: ChildRecord, in home: UUID?, from day: Day, hours: (Day) -> (begins: TimeOfDay, ends: TimeOfDay)?
+    ) -> [UnusualDay] {
+        let turn: Turn? = turns[child.id]
+        guard let home: UUID = home ?? turn?.classID else { return [] }
+        let all: [UnusualDay] = calendar(of: home, at: child.schoolID).unusualDays(from: day, hours: hours)
+        guard let turn, turn.classID == nil else { return all }
+        return all.filter { $0.day < turn.day }
+    }
+
+    private func calendar(of schoolClass: UUID, at school: UUID) -> ClassCalendar {
         ClassCalendar(
             classID: schoolClass, schoolDays: calendars[school] ?? SchoolDays(), holidays: hours[school]?.holidays ?? [],
             changedBells: hours[school]?.changedBells ?? [])

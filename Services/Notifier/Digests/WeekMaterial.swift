@@ -148,8 +148,7 @@ struct WeekMaterial: Sendable {
 
     /// Changed bells, holidays and the first day back, of the days ahead.
     func unusualDays(of child: ChildRecord) -> [UnusualDay] {
-        guard let classID = child.classID else { return [] }
-        return published.calendar(of: classID, at: child.schoolID).unusualDays(from: day) { day in
+        published.unusualDays(of: child, in: child.classID, from: day) { day in
             let held: [LessonSlot] = lessons(of: child, on: day).filter { !$0.isClub }
             guard let begins = held.first?.startsAt, let ends = held.map(\.endsAt).max() else { return nil }
             return (begins, ends)

@@ -193,7 +193,7 @@ import Web
             _ = try AbsentTeacher.note(
                 school.biologist, from: wednesday, until: wednesday, school: school.school, by: school.director, at: School.noon, in: tx)
         }
-        for (days, words) in [(2, ["Сегодня уроков нет.", "1 урок без замены", "Среда, 25 ноября"]), (42, ["Каникулы по", "Биология"])] {
+        for (days, words) in [(2, ["Сегодня уроков нет.", "1 урок без замены", "Среда, 25 ноября"]), (42, ["Каникулы с 29", "Биология"])] {
             try await school.serve(at: School.noon.addingTimeInterval(Double(days) * 86_400)) { [school, root] client in
                 let head = try await school.reader(school.director, client)
                 #expect(try await head.get("/journal/school").location == root + "/today")

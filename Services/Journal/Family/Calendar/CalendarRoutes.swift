@@ -35,14 +35,14 @@ package enum CalendarRoutes {
     private static func calendar(_ visit: Visit, _ database: Database) async throws -> Answer {
         let secret = try visit.parameter("secret")
         let calendar = try await database.transaction { tx -> ICalendar? in
-            guard let (link, child) = try CalendarLink.read(secret, at: visit.now, in: tx), let schoolClass = child.classID, !child.hasLeft
-            else {
+            guard let (link, child) = try CalendarLink.read(secret, at: visit.now, in: tx), !child.hasLeft else {
                 return nil
             }
             let zone = try Directory.zone(of: child.schoolID, in: tx)
             let today = zone.day(of: visit.now)
             let school = try SchoolEvents.of(
-                child, schoolClass, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) }, in: tx)
+                child, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) }, in: tx)
+            guard let school else { return nil }
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
             let events = school + meals.map { $0.event(visit, in: zone) }
             return ICalendar(

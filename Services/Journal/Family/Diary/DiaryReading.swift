@@ -43,20 +43,23 @@ struct DiaryReading: Sendable {
         self.child = child
         seesAbsence = powers.may(.seeAttendance, id)
         // Old weeks of a pupil who has moved are those of his old class.
-        places = try child.classID.map { try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx) }
-        let homes = places?.places(from: monday, to: sunday) ?? []
-        let former = homes.last.flatMap { $0.classID == child.classID || $0.classID == id ? nil : $0.classID }
-        className = try former.flatMap { try Directory.schoolClass($0, in: tx)?.name } ?? child.className
+        let past = try child.classID.map { try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx) }
+        let schools = past?.places(from: monday, to: sunday).map(\.schoolID) ?? [child.schoolID]
         let stays = try OwnStays(of: id, in: tx)
         let snapshots = try TimetableSnapshot.of(
-            schools: stays.schoolsOfClubs(from: monday, to: sunday).union(homes.map(\.schoolID)), in: tx)
+            schools: stays.schoolsOfClubs(from: monday, to: sunday).union(schools), in: tx)
+        places = try PastPlaces.adding(
+            comingOf: child, to: past, through: sunday, snapshots[child.schoolID]?.calendar, in: tx)
+        let homes = places?.places(from: monday, to: sunday) ?? []
+        let other = homes.last.flatMap { $0.classID == child.classID || $0.classID == id ? nil : $0.classID }
+        className = try other.flatMap { try Directory.schoolClass($0, in: tx)?.name } ?? child.className
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
         timetables = homes.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
         written = try WrittenLesson.of(timetables, clubs: ownClubs.groups.map(\.id), from: monday, to: sunday, in: tx)
         cells = try LessonCells.of(written.values.flatMap(\.keys), only: id, in: tx).compactMapValues { $0[id] }
         clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
-        guard child.classID != nil else { return }
+        guard places != nil else { return }
         try readHomework(of: monday...sunday, visit, in: tx)
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
         siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
@@ -72,12 +75,16 @@ struct DiaryReading: Sendable {
         }
         // Two classes in the week of a move.
         for (schoolClass, timetable) in timetables {
-            let isPresent = schoolClass == child.classID && week.contains(visit.today)
-            let day = isPresent ? timetable.schoolDay(of: schoolClass, after: visit.today) : nil
+            let following = week.contains(visit.today) ? timetable.schoolDay(of: schoolClass, after: visit.today) : nil
+            // Beyond a change of year that lies after this week, the class has other pupils.
+            let turn = timetable.calendar.scheduledTurn.flatMap { $0.day > week.upperBound ? $0.day : nil }
+            let day = following.flatMap { day in
+                places?.place(on: day).classID == schoolClass && day < (turn ?? day + 1) ? day : nil
+            }
             let spans = [week] + (day.map { [$0...$0] } ?? [])
             let found = try DueHomework.of(pupil, in: schoolClass, during: spans, timetable, groups, in: tx, link: link)
             due[schoolClass] = found[0]
-            if let day { next = (day, found[1].tasks(on: day)) }
+            if let day, day < (next?.day ?? day + 1) { next = (day, found[1].tasks(on: day)) }
         }
     }
 
@@ -97,12 +104,9 @@ struct DiaryReading: Sendable {
 
     /// Returns the caption of a day without lessons, with the holiday's name if the school's calendar has one.
     func whyFree(_ day: Day, in classID: UUID, _ visit: Visit) -> String {
-        guard let calendar = timetables[classID]?.calendar else { return visit.tr("No lessons") }
-        if let special = calendar.unusual[day], special.worksAs == nil {
-            return special.name.isEmpty ? visit.tr("A day off") : visit.tr("A day off: %@", special.name)
-        }
-        let isBetweenTerms = !calendar.terms.isEmpty && calendar.weekday(followedOn: day) == nil
-        return isBetweenTerms ? visit.tr("School holidays") : visit.tr("No lessons")
+        // Who is in no class on that day waits neither for a timetable nor for the end of holidays.
+        guard classID != child.id else { return visit.tr("No lessons") }
+        return timetables[classID]?.whyFree(classID, on: day, visit) ?? visit.tr("No lessons")
     }
 
     func row(

@@ -39,8 +39,11 @@ struct MatchedTimetable: Sendable {
                     and taken_with_change is not null and until_on is null
                 group by group_id, subject
                 """, as: UUID.self, String.self, [UUID].self)
-            for (group, subject, teachers) in accepted { known[Taught(group: group, subject: subject)] = teachers }
-            for line in try TimetableLine.of(school: school, in: transaction) where line.until == nil {
+            let ahead = try TeachersAhead(school, in: transaction)
+            for (group, subject, teachers) in ahead.accepted ?? accepted {
+                known[Taught(group: group, subject: subject)] = teachers
+            }
+            for line in ahead.lines where line.until == nil {
                 known[Taught(group: line.group, subject: line.subject)] = line.teachers
             }
         }

@@ -46,7 +46,7 @@ struct ReplaceLines {
 
     func difference(at today: Day, in transaction: borrowing Transaction) throws -> Difference {
         let begin = try SchoolCalendar.of(school: school, in: transaction).firstDay(ofYearWith: today)
-        let known = try TimetableLine.of(school: school, in: transaction)
+        let known = try TimetableSnapshot.of(school: school, in: transaction).storedLines
         let all = Dictionary(
             try transaction.rows(
                 "select id, class_ids from study_group where school_id = \(school) and kind <> 'wholeClass'", as: UUID.self, [UUID].self),

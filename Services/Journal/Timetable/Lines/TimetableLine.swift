@@ -21,6 +21,18 @@ package struct TimetableLine: Sendable, Hashable {
 
     func holds(on day: Day) -> Bool { (from.map { $0 <= day } ?? true) && (until.map { day <= $0 } ?? true) }
 
+    func holds(within days: Range<Day>) -> Bool {
+        (from.map { $0 < days.upperBound } ?? true) && (until.map { days.lowerBound <= $0 } ?? true)
+    }
+
+    /// The condition for the lines that a change of year ends: those of the old year that no newer timetable repeats.
+    static func isEnded(by turn: SchoolCalendar.ScheduledTurn) -> SQL {
+        """
+        (until_on is null or until_on >= \(turn.day)) and (from_on is null or from_on < \(min(turn.july, turn.day)))
+            and named_for is distinct from \(turn.year + 1)
+        """
+    }
+
     /// Whether two lines have the same hour, weeks, subject, rooms and teachers, whatever their dates and groups.
     func says(_ other: TimetableLine) -> Bool {
         (weekday, number, subject, weeks) == (other.weekday, other.number, other.subject, other.weeks) && rooms == other.rooms

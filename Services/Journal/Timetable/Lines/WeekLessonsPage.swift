@@ -81,8 +81,10 @@ extension WeekLessonsPage {
             guard let chosen = planner.classes.first(where: { $0.id == asked }) ?? planner.classes.first else { throw Problem.notFound }
             self.planner = planner
             self.chosen = chosen
-            lines = try TimetableLine.of(school: school, only: chosen.id, in: tx).filter { $0.until.map { today <= $0 } ?? true }
-            clashes = try LineClashes(planner.timetable, from: today, in: tx)
+            // In July and August it is the new year's week that is edited.
+            let first = max(today, planner.timetable.calendar.firstDay(ofYearWith: today))
+            lines = try TimetableLine.of(school: school, only: chosen.id, in: tx).filter { first <= $0.until ?? first }
+            clashes = try LineClashes(planner.timetable, from: first, in: tx)
             groups = try planner.groups(of: chosen.id, in: tx)
         }
     }

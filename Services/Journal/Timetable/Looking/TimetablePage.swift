@@ -67,6 +67,8 @@ struct TimetablePage: Page {
     let left: [DayPart]
     let right: [DayPart]
     let isEmpty: Bool
+    /// Why a week has no lessons, each reason once.
+    let whyEmpty: String
     let holidays: [Holiday]
     let hasHolidays: Bool
     /// The links to the pages that edit the timetable; nil for a user who may not.
@@ -128,6 +130,7 @@ extension TimetablePage {
         left = Array(days.prefix(half))
         right = Array(days.dropFirst(half))
         isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
+        whyEmpty = isEmpty ? Self.whyEmpty(read, from: monday, visit) : ""
         holidays = (read.timetable?.calendar.holidays(inYearWith: monday) ?? []).map { holidays in
             let length = holidays.first.days(until: holidays.last) + 1
             return Holiday(
@@ -137,6 +140,13 @@ extension TimetablePage {
         }
         hasHolidays = !holidays.isEmpty
         tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
+    }
+
+    private static func whyEmpty(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String {
+        (monday...(monday + 4)).compactMap { day -> String? in
+            let schoolClass: UUID? = if case .schoolClass(let id) = read.choice { id } else { nil }
+            return read.timetable(on: day)?.whyFree(schoolClass, on: day, visit)
+        }.withoutRepeats.joined(separator: ". ")
     }
 
     private static func shelves(_ read: TimetableReading, _ visit: Visit) -> [Shelf] {

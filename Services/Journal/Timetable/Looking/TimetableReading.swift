@@ -83,8 +83,11 @@ struct TimetableReading: Sendable {
         try clubs.choose(choice, for: viewer, today: today, in: tx)
         self.clubs = clubs
         names = TeacherNames(people)
-        if case .child(let id) = choice, let child = children.first(where: { $0.id == id }), let present = child.classID {
-            try readWeek(of: id, in: present, at: named, timetable, from: monday, teachers: people, in: tx)
+        // Old weeks of a pupil who has moved are those of his old class, and coming ones of his next.
+        if case .child(let id) = choice, let child = children.first(where: { $0.id == id }),
+            let places = try PastPlaces.of(child, through: monday + 6, timetable.calendar, in: tx)
+        {
+            try readWeek(of: id, in: places, at: named, timetable, from: monday, teachers: people, in: tx)
         } else {
             for day in monday...(monday + 6) { lessons[day] = Self.lessons(choice, on: day, timetable, classes.map(\.id)) }
         }
@@ -92,12 +95,10 @@ struct TimetableReading: Sendable {
 
     /// Reads a child's lessons, each day from the class and school that the child was in on that day.
     private mutating func readWeek(
-        of child: UUID, in present: UUID, at school: UUID, _ timetable: SchoolTimetable, from monday: Day,
+        of child: UUID, in places: PastPlaces, at school: UUID, _ timetable: SchoolTimetable, from monday: Day,
         teachers: [UUID: PersonRecord], in tx: borrowing Transaction
     ) throws {
         var people = teachers
-        // Old weeks of a pupil who has moved are those of his old class.
-        let places = try PastPlaces.of(child, present: .init(schoolID: school, classID: present), in: tx)
         let groups = try OwnGroups.of([child], in: tx)
         var known = [school: timetable]
         for day in monday...(monday + 6) {

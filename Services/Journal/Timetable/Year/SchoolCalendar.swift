@@ -34,6 +34,17 @@ package struct SchoolCalendar: Sendable, Equatable {
         let name: String
     }
 
+    /// A change of year that waits for its day.
+    package struct ScheduledTurn: Sendable, Equatable {
+        /// The school year that ends.
+        let year: Int
+        /// The first day in the new classes.
+        let day: Day
+
+        /// From this day on, what is entered belongs to the new year.
+        var july: Day { Day(year: year + 1, month: 7, day: 1) ?? day }
+    }
+
     package let terms: [Term]
     let unusual: [Day: UnusualDay]
     /// Mondays from which the weeks were counted anew, each with its number.
@@ -43,6 +54,7 @@ package struct SchoolCalendar: Sendable, Equatable {
     /// The school years whose change is prepared and not applied: their pupils are still in the old classes, whatever
     /// the day.
     var awaitedTurns: Set<Int> = []
+    package var scheduledTurn: ScheduledTurn?
     /// The earliest visible day for a user who may see only a class's present pupils: the day they came.
     /// Nil for no limit.
     var horizon: Day?
@@ -50,8 +62,10 @@ package struct SchoolCalendar: Sendable, Equatable {
     /// Since when the classes have their present pupils; nil for a school that has never changed its year.
     package var lastTurn: Day? { turns.values.max() }
 
-    /// Whether a change of school year gave the classes new pupils after `first` and no later than `last`.
-    func hasTurned(after first: Day, by last: Day) -> Bool { turns.values.contains { first < $0 && $0 <= last } }
+    /// Whether a change of school year gives the classes new pupils after `first` and no later than `last`.
+    func hasTurned(after first: Day, by last: Day) -> Bool {
+        (Array(turns.values) + [scheduledTurn?.day].compactMap(\.self)).contains { first < $0 && $0 <= last }
+    }
 
     /// Whether a school year lies before ``horizon``, and so is hidden from the user.
     func hides(year: Int) -> Bool { horizon != nil && turns.keys.contains { year <= $0 } }
@@ -88,6 +102,34 @@ package struct SchoolCalendar: Sendable, Equatable {
         let september = Day(year: year, month: 9, day: 1) ?? day
         return terms.map(\.starts).filter { abs($0.days(until: september)) < 60 }.min() ?? september
     }
+
+    /// The days of the school year whose subjects the classes' pupils of a day learn.
+    ///
+    /// Until the day of a scheduled change that is the year that ends, in July and August too.
+    func studyYear(with day: Day) -> Range<Day> {
+        let day: Day = scheduledTurn.map { day < $0.day ? min(day, $0.july - 1) : day } ?? day
+        let begin: Day = firstDay(ofYearWith: day)
+        return begin..<max(begin, Day(year: begin.year + 1, month: 7, day: 1) ?? begin)
+    }
+
+    /// Returns the last day of the holidays that a day lies in.
+    ///
+    /// Nil within a term, and after the last one unless it is summer: the next terms have not been entered then.
+    func endOfHolidays(on day: Day) -> Day? {
+        let terms: [Term] = general
+        guard !terms.contains(where: { $0.starts <= day && day <= $0.ends }) else { return nil }
+        let ended: Day? = terms.map(\.ends).filter { $0 < day }.max()
+        if let next = terms.map(\.starts).filter({ day < $0 }).min(),
+            (ended ?? day).days(until: next) <= Self.longestHolidays
+        {
+            return next - 1
+        }
+        guard let ended, ended.year == day.year, ended.month >= 5, day.month <= 8 else { return nil }
+        return Day(year: day.year, month: 8, day: 31)
+    }
+
+    /// In days. A longer gap between two terms means that those inside it have not been entered.
+    private static let longestHolidays: Int = 125
 
     /// The first day of the latest school year that has begun: in July and August, of the one that is over.
     package func firstDay(ofYearBegunBy day: Day) -> Day {
@@ -157,14 +199,18 @@ package struct SchoolCalendar: Sendable, Equatable {
             as: Day.self, Int?.self, String.self)
         let weekCounts = try transaction.rows("select monday, number from week_count where school_id = \(school)", as: Day.self, Int.self)
         let changes = try transaction.rows(
-            "select year, applied_on from year_change where school_id = \(school) and not ended", as: Int.self, Day?.self)
+            "select year, applied_on, scheduled_on from year_change where school_id = \(school) and not ended order by year",
+            as: Int.self, Day?.self, Day?.self)
         return SchoolCalendar(
             terms: terms,
             unusual: Dictionary(
                 unusual.map { day, worksAs, name in (day, UnusualDay(worksAs: worksAs, name: name)) },
                 uniquingKeysWith: { first, _ in first }),
             weekCounts: Dictionary(weekCounts, uniquingKeysWith: { $1 }),
-            turns: Dictionary(changes.compactMap { year, day in day.map { (year, $0) } }, uniquingKeysWith: { $1 }),
-            awaitedTurns: Set(changes.filter { $0.1 == nil }.map(\.0)))
+            turns: Dictionary(changes.compactMap { year, day, _ in day.map { (year, $0) } }, uniquingKeysWith: { $1 }),
+            awaitedTurns: Set(changes.filter { $0.1 == nil }.map(\.0)),
+            scheduledTurn: changes.compactMap { year, applied, day in
+                applied == nil ? day.map { ScheduledTurn(year: year, day: $0) } : nil
+            }.first)
     }
 }
