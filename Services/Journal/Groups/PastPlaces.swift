@@ -49,7 +49,7 @@ struct PastPlaces: Sendable, Equatable {
             present: hasLeft ? Place(schoolID: present.schoolID, classID: person) : present)
     }
 
-    /// Returns the places with that which a scheduled change of year gives the pupil; a leaver is nowhere from its day on.
+    /// Adds the class that a scheduled change of year gives the pupil; a leaver is nowhere from its day on.
     func followed(by coming: ComingClasses?, of person: UUID) -> PastPlaces {
         guard let coming, let next = coming.classID(of: person) ?? (coming.leavers.contains(person) ? person : nil),
             next != present.classID

@@ -19,7 +19,8 @@ struct ClashRow: Encodable, Sendable, Equatable {
         let room: String = clash.one.rooms.first(where: clash.other.rooms.contains) ?? ""
         let taken: String =
             clash.teacher.map { id in proposal.staff.first { $0.id == id }?.name.initials ?? "…" } ?? visit.tr("room %@", room)
-        title = "\(visit.format.weekday(number: clash.one.weekday)), \(visit.tr("lesson %@", clash.one.number)): \(taken)"
+        let weekday: String = visit.format.weekday(number: clash.one.weekday)
+        title = "\(weekday), \(visit.tr("lesson %@", clash.one.number)): \(taken)"
         detail = [clash.one, clash.other].map { line in
             let names: [String] = proposal.records.filter { homes(line).contains($0.id) }.map(\.name.text)
             return "\(names.joined(separator: ", ")) \(line.subject)"

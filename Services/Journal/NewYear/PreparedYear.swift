@@ -41,7 +41,8 @@ struct PreparedYear {
         let school: UUID = change.school
         if let classes: [UUID] = try Directory.comingYear(at: school, in: tx)?.classIDs {
             let idle: SQL = """
-                group_id in (select id from study_group where school_id = \(school) and not class_ids && \(classes)::uuid[])
+                group_id in (
+                    select id from study_group where school_id = \(school) and not class_ids && \(classes)::uuid[])
                 """
             try tx.execute("delete from new_class where change_id = \(change.id) and class_id <> all(\(classes)::uuid[])")
             try tx.execute("delete from planned_teacher where change_id = \(change.id) and \(idle)")
@@ -55,7 +56,8 @@ struct PreparedYear {
             delete from study_group_member m using study_group g
             where m.group_id = any(\(subgroups)) and g.id = m.group_id and m.until_on is null
                 and m.from_on >= \(change.july) and not exists (
-                    select from \(Directory.pupilsInClasses) p where p.person_id = m.person_id and p.class_id = any(g.class_ids))
+                    select from \(Directory.pupilsInClasses) p
+                    where p.person_id = m.person_id and p.class_id = any(g.class_ids))
                 and (m.group_id, m.person_id) not in (
                     select own.id, c.person_id from \(Directory.comingPlaces) c
                     join study_group own on own.school_id = c.school_id and c.class_id = any(own.class_ids)

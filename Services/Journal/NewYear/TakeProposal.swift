@@ -66,8 +66,8 @@ struct TakeProposal {
     private func name(_ books: [NewYearProposal.Book], in tx: borrowing Transaction) throws -> [UUID] {
         let id = change.id
         let named: SQL = """
-            unnest(\(books.map(\.group.id))::uuid[], \(books.map(\.subject))::text[], \(books.map(\.teacher?.id))::uuid[])
-                as named (group_id, subject, person_id)
+            unnest(\(books.map(\.group.id))::uuid[], \(books.map(\.subject))::text[],
+                \(books.map(\.teacher?.id))::uuid[]) as named (group_id, subject, person_id)
             """
         try tx.execute(
             """
@@ -82,8 +82,8 @@ struct TakeProposal {
             return try tx.rows(
                 """
                 insert into study_group_teacher (group_id, person_id, subject, from_on, by_timetable, taken_with_change)
-                select group_id, person_id, subject, \(proposal.day), false, \(id) from \(named) where person_id is not null
-                on conflict do nothing returning group_id
+                select group_id, person_id, subject, \(proposal.day), false, \(id) from \(named)
+                where person_id is not null on conflict do nothing returning group_id
                 """, as: UUID.self)
         }
         try tx.execute(
@@ -146,11 +146,13 @@ struct TakeProposal {
                 (id, school_id, group_id, weekday, number, subject, rooms, teacher_ids, weeks, from_on, taken_with_change)
             select id, \(change.school), group_id, weekday, number, subject,
                 array(select jsonb_array_elements_text(\(JSON(lines.map(\.rooms)))::jsonb -> (place::integer - 1))),
-                array(select jsonb_array_elements_text(\(JSON(lines.map(\.teachers)))::jsonb -> (place::integer - 1))::uuid),
+                array(select jsonb_array_elements_text(
+                    \(JSON(lines.map(\.teachers)))::jsonb -> (place::integer - 1))::uuid),
                 weeks, \(proposal.firstDay), \(change.id)
             from unnest(
-                \(lines.map { _ in UUID.v7() })::uuid[], \(lines.map(\.group))::uuid[], \(lines.map(\.weekday))::integer[],
-                \(lines.map(\.number))::integer[], \(lines.map(\.subject))::text[], \(lines.map(\.weeks.text))::text[]
+                \(lines.map { _ in UUID.v7() })::uuid[], \(lines.map(\.group))::uuid[],
+                \(lines.map(\.weekday))::integer[], \(lines.map(\.number))::integer[],
+                \(lines.map(\.subject))::text[], \(lines.map(\.weeks.text))::text[]
             ) with ordinality as line (id, group_id, weekday, number, subject, weeks, place)
             """)
         return changed

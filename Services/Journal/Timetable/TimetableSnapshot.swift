@@ -14,7 +14,7 @@ import Synchronization
 final class TimetableSnapshot: Sendable {
     /// All timetable lines of the school, ended ones included, sorted by weekday and number.
     ///
-    /// Those that a scheduled change of year will end have that end already, so that a withdrawal has nothing to restore.
+    /// Those that a scheduled change of year will end have that end already, though it is not stored yet.
     let lines: [TimetableLine]
     /// The same lines with the ends that are stored.
     let storedLines: [TimetableLine]

@@ -131,7 +131,7 @@ struct PublishedDays: Sendable {
         return present.filter { $0.day < turn.day } + next.filter { $0.day >= turn.day }
     }
 
-    /// Returns the children's subgroups on their first day in the next class, for those whose old class has no lessons left.
+    /// Returns the children's subgroups in their next class, for those whose old class has no lessons left.
     func groupsAfterTurn(of children: [ChildRecord], in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
         var waiting: [UUID: Turn] = [:]
         for child in children {

@@ -199,8 +199,10 @@ package struct SchoolCalendar: Sendable, Equatable {
             as: Day.self, Int?.self, String.self)
         let weekCounts = try transaction.rows("select monday, number from week_count where school_id = \(school)", as: Day.self, Int.self)
         let changes = try transaction.rows(
-            "select year, applied_on, scheduled_on from year_change where school_id = \(school) and not ended order by year",
-            as: Int.self, Day?.self, Day?.self)
+            """
+            select year, applied_on, scheduled_on from year_change
+            where school_id = \(school) and not ended order by year
+            """, as: Int.self, Day?.self, Day?.self)
         return SchoolCalendar(
             terms: terms,
             unusual: Dictionary(
