@@ -80,8 +80,11 @@ import Web
         try await turning.move(on: Self.first, version: 2)
         try await turning.hear(.applied, version: 2, times: 1, on: Self.first)
         try await school.serve(at: TurningSchool.noon(Self.first)) { client in
-            #expect(try await school.reader(school.biologist, client).get(people).status == .ok)
-            #expect(try await school.reader(school.stranger, client).get(people).status == .notFound)
+            let biologist = try await school.reader(school.biologist, client)
+            let stranger = try await school.reader(school.stranger, client)
+            let own = try await biologist.get(people)
+            let other = try await stranger.get(people)
+            #expect(own.status == .ok && other.status == .notFound)
         }
         try await school.database.read { tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
