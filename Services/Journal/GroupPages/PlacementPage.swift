@@ -66,7 +66,8 @@ struct GroupChoice: Encodable, Sendable {
     init(_ pupil: ChildRecord, _ unplaced: UnplacedPupils, isOpen: Bool, _ form: FormRenderer) {
         let visit: Visit = form.visit
         let open: [UnplacedPupils.Division] = unplaced.divisions.filter { $0.pupils.contains { $0.id == pupil.id } }
-        name = [pupil.listedName, (open.first?.className ?? pupil.className)?.text].compactMap(\.self).joined(separator: ", ")
+        name = [pupil.listedName, (open.first?.className ?? pupil.className)?.text].compactMap(\.self).joined(
+            separator: ", ")
         subjects = open.filter(\.isCompulsory).map(\.subject).joined(separator: ", ")
         action = Routes.address("/journal/schools/{school}/placement", pupil.schoolID, query: ["pupil": pupil.id])
         fields = open.enumerated().map { index, division in

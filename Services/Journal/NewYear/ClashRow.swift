@@ -18,7 +18,8 @@ struct ClashRow: Encodable, Sendable, Equatable {
         func homes(_ line: TimetableLine) -> [UUID] { proposal.groups[line.group]?.classIDs ?? [line.group] }
         let room: String = clash.one.rooms.first(where: clash.other.rooms.contains) ?? ""
         let taken: String =
-            clash.teacher.map { id in proposal.staff.first { $0.id == id }?.name.initials ?? "…" } ?? visit.tr("room %@", room)
+            clash.teacher.map { id in proposal.staff.first { $0.id == id }?.name.initials ?? "…" }
+            ?? visit.tr("room %@", room)
         let weekday: String = visit.format.weekday(number: clash.one.weekday)
         title = "\(weekday), \(visit.tr("lesson %@", clash.one.number)): \(taken)"
         detail = [clash.one, clash.other].map { line in

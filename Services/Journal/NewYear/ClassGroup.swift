@@ -17,7 +17,8 @@ extension ClassGroup {
     /// A subgroup that a change of year makes. Its identifier is derived, so that making it twice is once.
     init(madeBy change: UUID, title: String, subject: String, classIDs: [UUID]) {
         self.init(
-            id: .derived(from: change, "group \(classIDs.map(\.text)) \(subject) \(title.lowercased())"), kind: .subgroup,
+            id: .derived(from: change, "group \(classIDs.map(\.text)) \(subject) \(title.lowercased())"),
+            kind: .subgroup,
             title: title, subject: subject, classIDs: classIDs)
     }
 

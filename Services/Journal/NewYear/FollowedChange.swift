@@ -48,7 +48,9 @@ struct FollowedChange: Sendable {
     }
 
     /// Returns the school's latest change of year that is scheduled or applied, and has not ended.
-    static func confirmed(at school: UUID, isLocking: Bool = false, in tx: borrowing Transaction) throws -> FollowedChange? {
+    static func confirmed(at school: UUID, isLocking: Bool = false, in tx: borrowing Transaction) throws
+        -> FollowedChange?
+    {
         let lock: SQL = isLocking ? "for update" : ""
         return try first(
             """
@@ -58,7 +60,9 @@ struct FollowedChange: Sendable {
     }
 
     /// Returns the first day of lessons for pupils who come into their new classes on `day`.
-    func firstLessons(from day: Day, _ calendar: SchoolCalendar) -> Day { max(day, calendar.firstDay(ofYearWith: july)) }
+    func firstLessons(from day: Day, _ calendar: SchoolCalendar) -> Day {
+        max(day, calendar.firstDay(ofYearWith: july))
+    }
 
     /// Locks the school's groups and timetable, runs `body`, and publishes the changed groups and class days.
     ///

@@ -88,14 +88,18 @@ extension NewClassPage {
         }
         divisions = Self.divisions(books, pupils, form)
         let unattended = books.filter { $0.isEmpty(isTaken: false) }.map(name)
-        empty = unattended.isEmpty ? nil : visit.tr("Nobody learns in these subgroups: %@.", unattended.joined(separator: "; "))
+        empty =
+            unattended.isEmpty
+            ? nil : visit.tr("Nobody learns in these subgroups: %@.", unattended.joined(separator: "; "))
         clashes = one == nil ? [] : proposal.map { Self.clashes(of: id, $0, all, visit) } ?? []
         plans = Set(books.filter { $0.plan != nil }.map(\.subject)).sorted().joined(separator: ", ")
         withoutGroups = form.reader?[inputs.withoutGroups] ?? one?.isWithoutGroups ?? false
         withoutPlans = form.reader?[inputs.withoutPlans] ?? false
     }
 
-    private static func divisions(_ books: [NewYearProposal.Book], _ pupils: [ChildRecord], _ form: FormRenderer) -> [Division] {
+    private static func divisions(_ books: [NewYearProposal.Book], _ pupils: [ChildRecord], _ form: FormRenderer)
+        -> [Division]
+    {
         let divided = books.filter { $0.group.kind == .subgroup }
         return divided.map(\.subject).withoutRepeats.map { subject in
             let own = divided.filter { $0.subject == subject }
@@ -107,7 +111,8 @@ extension NewClassPage {
                     blank: form.visit.tr("does not take it"), label: pupil.listedName)
             }
             return Division(
-                subject: subject, sizes: own.map { "\($0.group.title): \($0.members.count + $0.pupils.count)" }.joined(separator: ", "),
+                subject: subject,
+                sizes: own.map { "\($0.group.title): \($0.members.count + $0.pupils.count)" }.joined(separator: ", "),
                 pupils: fields, isOpen: inputs.contains { form.errors[$0] != nil })
         }
     }

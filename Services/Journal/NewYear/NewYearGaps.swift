@@ -19,7 +19,9 @@ struct NewYearGaps: Sendable {
     /// Returns nil while the school's change of year is neither scheduled nor applied.
     ///
     /// - Parameter year: the school year that ends; nil for the latest.
-    init?(at school: UUID, ending year: Int? = nil, _ snapshot: TimetableSnapshot, in tx: borrowing Transaction) throws {
+    init?(
+        at school: UUID, ending year: Int? = nil, _ snapshot: TimetableSnapshot, in tx: borrowing Transaction
+    ) throws {
         let found: (Int, Day, Bool, [UUID])? = try tx.first(
             """
             select year, coalesce(applied_on, scheduled_on), applied_on is null,
@@ -35,7 +37,9 @@ struct NewYearGaps: Sendable {
         let pupils: [UUID: [UUID]] = try Self.pupils(at: school, isAhead: isAhead, in: tx)
         var weeks: [UUID: [TimetableLine]] = [:]
         for line in lines {
-            for home in timetable.classes(of: line.group) where pupils[home] != nil { weeks[home, default: []].append(line) }
+            for home in timetable.classes(of: line.group) where pupils[home] != nil {
+                weeks[home, default: []].append(line)
+            }
         }
         let bare: [TimetableLine] = weeks.values.joined().filter(\.teachers.isEmpty)
         waiting = pupils.keys.count { !taken.contains($0) && weeks[$0]?.contains(where: \.teachers.isEmpty) ?? true }
@@ -43,7 +47,9 @@ struct NewYearGaps: Sendable {
         withoutWeek = pupils.count - weeks.count
         isAnyTaught = !weeks.isEmpty
         clashes = PlannedWeek(entered: lines, timetable, classes: timetable.classes(of:)).clashes.count
-        let divided: [UUID: [TimetableLine]] = weeks.mapValues { $0.filter { timetable.part($0.group)?.isWhole == false } }
+        let divided: [UUID: [TimetableLine]] = weeks.mapValues {
+            $0.filter { timetable.part($0.group)?.isWhole == false }
+        }
         unplaced = try Self.unplaced(pupils, divided, from: first, in: tx)
     }
 
@@ -66,15 +72,21 @@ struct NewYearGaps: Sendable {
     ) throws -> Int {
         let learners: [GroupPeople.Learner] = try GroupPeople.learners(
             of: Set(divided.values.joined().map(\.group)).sorted(), in: tx)
-        let own: [UUID: Set<UUID>] = Dictionary(grouping: learners.filter { first <= $0.until ?? first }, by: \.personID)
-            .mapValues { Set($0.map(\.groupID)) }
+        let own: [UUID: Set<UUID>] = Dictionary(
+            grouping: learners.filter { first <= $0.until ?? first }, by: \.personID
+        )
+        .mapValues { Set($0.map(\.groupID)) }
         return divided.reduce(0) { sum, week in
             let hours = SubgroupHours(week.value)
-            let divisions: [Set<UUID>] = Dictionary(grouping: week.value, by: \.subject).mapValues { Set($0.map(\.group)) }
-                .filter { CompulsorySubject.isCompulsory($0.key, subgroups: $0.value.count) }.map(\.value)
+            let divisions: [Set<UUID>] = Dictionary(grouping: week.value, by: \.subject).mapValues {
+                Set($0.map(\.group))
+            }
+            .filter { CompulsorySubject.isCompulsory($0.key, subgroups: $0.value.count) }.map(\.value)
             let lacking: Int = (pupils[week.key] ?? []).count { pupil in
                 let groups: Set<UUID> = own[pupil] ?? []
-                return divisions.contains { $0.isDisjoint(with: groups) && $0.contains { hours.isFree(for: $0, beside: groups) } }
+                return divisions.contains {
+                    $0.isDisjoint(with: groups) && $0.contains { hours.isFree(for: $0, beside: groups) }
+                }
             }
             return sum + lacking
         }

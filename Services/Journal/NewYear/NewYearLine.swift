@@ -19,7 +19,8 @@ struct NewYearLine: Page {
         title = visit.tr("Groups and teachers of the new year")
         text =
             gaps.map {
-                visit.tr("Classes that wait for their teachers: %@; without a timetable: %@.", $0.waiting, $0.withoutWeek)
+                visit.tr(
+                    "Classes that wait for their teachers: %@; without a timetable: %@.", $0.waiting, $0.withoutWeek)
             } ?? visit.tr("The pupils are in their old classes")
     }
 }

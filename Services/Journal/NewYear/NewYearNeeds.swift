@@ -50,14 +50,18 @@ struct NewYearNeeds {
         func gap(_ count: Int, _ sentence: String) -> SchoolNeeds.Gap? {
             count == 0 ? nil : .init(sentence, at: Routes.address("/journal/schools/{school}/new-year", school))
         }
-        let waiting: String = visit.trn(gaps.waiting, "%d class waits for its teachers.", "%d classes wait for their teachers.")
+        let waiting: String = visit.trn(
+            gaps.waiting, "%d class waits for its teachers.", "%d classes wait for their teachers.")
         let untaught: String = visit.tr("Subjects without a teacher: %@.", gaps.untaught)
         let later: SchoolNeeds.Gap? = gaps.isAnyTaught ? nil : .init(visit.tr("After the timetable."))
         return [
             (.newTeachers, gap(gaps.waiting, waiting) ?? gap(gaps.untaught, untaught)),
             (.newTimetable, gap(gaps.withoutWeek, visit.tr("Classes without a timetable: %@.", gaps.withoutWeek))),
             (.newGroups, later ?? gap(gaps.unplaced, visit.tr("Pupils without a subgroup: %@.", gaps.unplaced))),
-            (.clashes, later ?? gap(gaps.clashes, visit.tr("A teacher or a room is taken twice: %@", gaps.clashes) + ".")),
+            (
+                .clashes,
+                later ?? gap(gaps.clashes, visit.tr("A teacher or a room is taken twice: %@", gaps.clashes) + ".")
+            ),
         ]
     }
 }

@@ -64,7 +64,9 @@ extension NewYearPage {
         title = visit.tr("Groups and teachers of the new year")
         year = proposal.map { "\($0.change.year + 1)/\($0.change.year + 2)" }
         ahead = proposal?.change.scheduled.map { day in
-            visit.tr("What you accept holds from %@. Teachers see their new pupils from that day on.", visit.format.date(day))
+            visit.tr(
+                "What you accept holds from %@. Teachers see their new pupils from that day on.", visit.format.date(day)
+            )
         }
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         address = Routes.address("/journal/schools/{school}/new-year", school)
@@ -73,13 +75,15 @@ extension NewYearPage {
         needsTerms = proposal?.hasTerms == false
         classes = all.map { Self.row($0, books[$0.record.id] ?? [], isOpen: proposal?.isOpen($0) == true, visit) }
         waiting = open == 0 ? nil : visit.trn(open, "%d class waits for its teachers.", "%d classes wait for their teachers.")
-        let lacking = all.filter { $0.isTaken && !$0.isWithoutGroups }.flatMap { books[$0.record.id] ?? [] }.flatMap(\.pupils)
+        let lacking = all.filter { $0.isTaken && !$0.isWithoutGroups }.flatMap { books[$0.record.id] ?? [] }.flatMap(
+            \.pupils)
         unplaced = lacking.isEmpty || open > 0 ? nil : visit.tr("Pupils without a subgroup: %@.", Set(lacking).count)
         idle = proposal.flatMap { Self.idle($0, books, visit) }
         withoutWeek = bare.isEmpty ? nil : visit.tr("No timetable yet: %@.", bare.map(\.record.name.compact).joined(separator: ", "))
         borrowed = bare.compactMap { one in
             one.lender.map {
-                visit.tr("%@ is a new class: it gets the week of %@, without its rooms.", one.record.name.text, $0.name.text)
+                visit.tr(
+                    "%@ is a new class: it gets the week of %@, without its rooms.", one.record.name.text, $0.name.text)
             }
         }
         keepWeek =
@@ -90,7 +94,8 @@ extension NewYearPage {
         let left = week?.clashes ?? []
         rearranging =
             left.count < asItWas
-            ? visit.tr("Let lessons change places within a class: clashes become %@ instead of %@", left.count, asItWas) : nil
+            ? visit.tr("Let lessons change places within a class: clashes become %@ instead of %@", left.count, asItWas)
+            : nil
         clashCount = left.isEmpty ? nil : visit.tr("A teacher or a room is taken twice: %@", left.count)
         clashes = left.prefix(ClashRow.maximumShown).compactMap { clash in proposal.map { ClashRow(clash, $0, visit) } }
         timetableFile = Routes.address("/journal/schools/{school}/timetable-files", school)
@@ -99,7 +104,9 @@ extension NewYearPage {
     }
 
     /// Returns the sentence that names last year's teachers who have no gradebook in the new year.
-    private static func idle(_ proposal: NewYearProposal, _ books: [UUID: [NewYearProposal.Book]], _ visit: Visit) -> String? {
+    private static func idle(_ proposal: NewYearProposal, _ books: [UUID: [NewYearProposal.Book]], _ visit: Visit)
+        -> String?
+    {
         let busy = books.values.joined().flatMap { book in
             proposal.entered(book.group.id, book.subject).teachers + [book.teacher?.id].compactMap(\.self)
         }
@@ -108,7 +115,9 @@ extension NewYearPage {
         return names.isEmpty ? nil : visit.tr("Without a gradebook in the new year: %@", names.joined(separator: ", "))
     }
 
-    private static func row(_ one: NewYearProposal.NewClass, _ books: [NewYearProposal.Book], isOpen: Bool, _ visit: Visit) -> Row {
+    private static func row(
+        _ one: NewYearProposal.NewClass, _ books: [NewYearProposal.Book], isOpen: Bool, _ visit: Visit
+    ) -> Row {
         let teachers = Set(books.compactMap(\.teacher?.id)).count
         let lacking = books.count { $0.teacher == nil }
         let groups = books.count { !$0.members.isEmpty || !one.isTaken && !$0.pupils.isEmpty }
@@ -119,7 +128,8 @@ extension NewYearPage {
             plans == 0 ? nil : visit.tr("plans: %@", plans),
         ]
         let troubles: [String] = [
-            lacking == 0 ? nil : visit.tr("no teacher: %@", lacking), empty == 0 ? nil : visit.tr("empty subgroups: %@", empty),
+            lacking == 0 ? nil : visit.tr("no teacher: %@", lacking),
+            empty == 0 ? nil : visit.tr("empty subgroups: %@", empty),
         ].compactMap(\.self)
         return Row(
             title: one.record.name.text, detail: detail.compactMap(\.self).joined(separator: " · "),

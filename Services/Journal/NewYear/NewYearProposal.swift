@@ -46,7 +46,8 @@ struct NewYearProposal: Sendable {
         ///
         /// - Parameter isTaken: whether the class is accepted, so that proposed pupils do not count.
         func isEmpty(isTaken: Bool) -> Bool {
-            group.kind == .subgroup && group.classIDs.count == 1 && hasLessons && members.isEmpty && (isTaken || pupils.isEmpty)
+            group.kind == .subgroup && group.classIDs.count == 1 && hasLessons && members.isEmpty
+                && (isTaken || pupils.isEmpty)
         }
     }
 
@@ -148,7 +149,9 @@ struct NewYearProposal: Sendable {
             return NewClass(
                 record: record, pupils: own, sources: sources, isTaken: taken.contains { $0.0 == record.id },
                 isWithoutGroups: taken.contains { $0 == (record.id, true) }, newWeek: new, hasWeek: hasWeek,
-                oldWeek: old.lines.filter { line in !new.contains { ($0.weekday, $0.number) == (line.weekday, line.number) } },
+                oldWeek: old.lines.filter { line in
+                    !new.contains { ($0.weekday, $0.number) == (line.weekday, line.number) }
+                },
                 lender: old.lender)
         }
         staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles.union([.classTeacher]), in: tx)
@@ -185,7 +188,8 @@ struct NewYearProposal: Sendable {
     ) throws -> [UUID: [ChildRecord]] {
         guard change.applied == nil else { return try Directory.pupils(ofClasses: classes.map(\.id), in: tx) }
         guard let coming = try Directory.comingYear(at: change.school, in: tx) else { return [:] }
-        return try Directory.childrenBySurname(coming.classOfPupil.keys.sorted(), in: tx).reduce(into: [:]) { found, pupil in
+        return try Directory.childrenBySurname(coming.classOfPupil.keys.sorted(), in: tx).reduce(into: [:]) {
+            found, pupil in
             if let home = coming.classID(of: pupil.id) { found[home, default: []].append(pupil) }
         }
     }
@@ -206,7 +210,9 @@ struct NewYearProposal: Sendable {
     /// Returns the teachers whom a group's subject has for the new year, and whether they can still be replaced here.
     func entered(_ group: UUID, _ subject: String) -> (teachers: [UUID], reason: Book.Reason) {
         let named: [UUID] = appointed[group]?[subject] ?? []
-        guard let accepted = planned[group]?[subject], named.allSatisfy({ $0 == accepted }) else { return (named, .entered) }
+        guard let accepted = planned[group]?[subject], named.allSatisfy({ $0 == accepted }) else {
+            return (named, .entered)
+        }
         return (staffIDs.contains(accepted) ? [accepted] : [], .accepted)
     }
 

@@ -58,7 +58,9 @@ package struct NewYearRoutes: Sendable {
         _ school: UUID, _ visit: Visit, _ body: @escaping @Sendable (NewYearProposal, borrowing Transaction) throws -> Set<UUID>
     ) async throws -> Answer {
         try await database.transaction { [outbox] tx in
-            guard let change = try FollowedChange.confirmed(at: school, isLocking: true, in: tx) else { throw Self.notConfirmed }
+            guard let change = try FollowedChange.confirmed(at: school, isLocking: true, in: tx) else {
+                throw Self.notConfirmed
+            }
             try change.rearrange(at: visit.now, in: tx, outbox) {
                 guard let proposal = try NewYearProposal(change, in: tx) else { throw Self.notConfirmed }
                 return try body(proposal, tx)
@@ -72,7 +74,8 @@ package struct NewYearRoutes: Sendable {
             let books = proposal.books()
             let open = proposal.classes.filter { !$0.isTaken }.map(\.record.id)
             let taking = TakeProposal(proposal: proposal)
-            return try taking.fillAccepted(books, in: tx).union(taking.take(open.flatMap { books[$0] ?? [] }, of: open, in: tx))
+            return try taking.fillAccepted(books, in: tx).union(
+                taking.take(open.flatMap { books[$0] ?? [] }, of: open, in: tx))
         }
     }
 
@@ -90,7 +93,9 @@ package struct NewYearRoutes: Sendable {
         let (withoutGroups, withoutPlans) = try reader.read(inputs.withoutGroups, inputs.withoutPlans)
         guard let record = try await database.read({ try Directory.schoolClass(id, in: $0) }) else { throw Problem.notFound }
         return try await change(record.schoolID, visit) { proposal, tx in
-            guard let one = proposal.classes.first(where: { $0.record.id == id }), proposal.isOpen(one) else { return [] }
+            guard let one = proposal.classes.first(where: { $0.record.id == id }), proposal.isOpen(one) else {
+                return []
+            }
             var errors = FieldErrors()
             var books = (proposal.books()[id] ?? []).filter { !(withoutGroups && $0.isNew && !$0.hasLessons) }
             for index in books.indices {
@@ -98,7 +103,9 @@ package struct NewYearRoutes: Sendable {
                 let field = inputs.teacher.row(books[index].row.text)
                 guard reader.has(field), books[index].teacher?.reason != .entered else { continue }
                 let teacher = reader.read(field, noting: &errors)
-                if let teacher, !proposal.staffIDs.contains(teacher) { errors[field] = visit.tr("Choose a teacher of the school.") }
+                if let teacher, !proposal.staffIDs.contains(teacher) {
+                    errors[field] = visit.tr("Choose a teacher of the school.")
+                }
                 books[index].teacher = teacher.map { ($0, .taughtPupils) }
             }
             let left = Self.place(one.pupils, in: &books, withoutGroups: withoutGroups, reader, &errors)
@@ -117,7 +124,9 @@ package struct NewYearRoutes: Sendable {
         _ errors: inout FieldErrors
     ) -> [(pupil: UUID, group: UUID)] {
         var left: [(pupil: UUID, group: UUID)] = []
-        let divisions = Dictionary(grouping: books.indices.filter { books[$0].group.kind == .subgroup }) { books[$0].subject }
+        let divisions = Dictionary(grouping: books.indices.filter { books[$0].group.kind == .subgroup }) {
+            books[$0].subject
+        }
         for (subject, division) in divisions {
             for pupil in pupils.map(\.id) {
                 let field = exceptions.group(of: pupil, in: subject)

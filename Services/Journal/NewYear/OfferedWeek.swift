@@ -36,8 +36,11 @@ struct OfferedWeek {
             var group: UUID = record.id
             if let part = groups[line.group], part.kind == .subgroup {
                 let subject: String = part.subject ?? line.subject
-                let same = (known + made).first { $0.subject == subject && $0.title.lowercased() == part.title.lowercased() }
-                let taken = same ?? ClassGroup(madeBy: change, title: part.title, subject: subject, classIDs: [record.id])
+                let same = (known + made).first {
+                    $0.subject == subject && $0.title.lowercased() == part.title.lowercased()
+                }
+                let taken =
+                    same ?? ClassGroup(madeBy: change, title: part.title, subject: subject, classIDs: [record.id])
                 if same == nil { made.append(taken) }
                 group = taken.id
             }

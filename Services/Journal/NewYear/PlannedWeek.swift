@@ -46,7 +46,9 @@ struct PlannedWeek {
     /// The lines that use each teacher or room, by weekday.
     private var users: [[Set<Int>]] = []
 
-    init(entered: [TimetableLine], kept: [TimetableLine] = [], _ timetable: SchoolTimetable, classes: (UUID) -> [UUID]) {
+    init(
+        entered: [TimetableLine], kept: [TimetableLine] = [], _ timetable: SchoolTimetable, classes: (UUID) -> [UUID]
+    ) {
         let lines: [TimetableLine] = entered + kept
         let homes: [[UUID]] = lines.map { classes($0.group) }
         var numbers: [String: Int] = [:]
@@ -86,7 +88,9 @@ struct PlannedWeek {
         }
     }
 
-    private func placed(_ index: Int) -> TimetableLine { lines[index].at(times[index].hour.weekday, times[index].hour.number) }
+    private func placed(_ index: Int) -> TimetableLine {
+        lines[index].at(times[index].hour.weekday, times[index].hour.number)
+    }
 
     /// Returns the lines that need a teacher or a room of one line at some time, once for each that they need.
     private func rivals(of index: Int, at time: Time) -> [Int] {
@@ -103,7 +107,8 @@ struct PlannedWeek {
     private func sitTogether(_ one: Int, _ other: Int) -> Bool {
         guard lines[one].rooms == lines[other].rooms, lines[one].subject == lines[other].subject else { return false }
         guard max(one, other) >= enteredCount else { return true }
-        return !lines[one].rooms.isEmpty && (lines[one].weekday, lines[one].number) == (lines[other].weekday, lines[other].number)
+        return !lines[one].rooms.isEmpty
+            && (lines[one].weekday, lines[one].number) == (lines[other].weekday, lines[other].number)
     }
 
     /// Exchanges hours of kept lessons within each class for as long as that lessens the clashes.
@@ -115,7 +120,9 @@ struct PlannedWeek {
             for home in homes[index] { blocks[home, default: [:]][times[index].hour, default: []].append(index) }
         }
         let weeks: [[[Int]]] = blocks.sorted { $0.key < $1.key }.map { _, hours in
-            hours.sorted { $0.key < $1.key }.map(\.value).filter { $0.allSatisfy { $0 >= enteredCount && homes[$0].count == 1 } }
+            hours.sorted { $0.key < $1.key }.map(\.value).filter {
+                $0.allSatisfy { $0 >= enteredCount && homes[$0].count == 1 }
+            }
         }
         for _ in 0..<Self.maximumPasses {
             var hasMoved: Bool = false
@@ -135,7 +142,9 @@ struct PlannedWeek {
     /// Returns the lessons of the same class with which those of one hour best change places; nil if none helps.
     private func partner(of block: [Int], in week: [[Int]]) -> [Int]? {
         func cost(_ block: [Int], at time: Time, beside other: [Int]) -> Int {
-            block.reduce(0) { sum, index in sum + rivals(of: index, at: time).count { !block.contains($0) && !other.contains($0) } }
+            block.reduce(0) { sum, index in
+                sum + rivals(of: index, at: time).count { !block.contains($0) && !other.contains($0) }
+            }
         }
         func isTooOften(_ block: [Int], on weekday: Int) -> Bool {
             let subject: String = lines[block[0]].subject
@@ -178,10 +187,13 @@ extension NewYearProposal {
         let kept: [TimetableLine] = keeping.filter { !$0.hasWeek }.flatMap { one in
             one.oldWeek.filter { known.insert($0.id).inserted }.map { line in
                 let named: [UUID] = entered(line.group, line.subject).teachers
-                let book: Book? = books[one.record.id]?.first { $0.group.id == line.group && $0.subject == line.subject }
+                let book: Book? = books[one.record.id]?.first {
+                    $0.group.id == line.group && $0.subject == line.subject
+                }
                 return TimetableLine(
                     id: line.id, group: line.group, weekday: line.weekday, number: line.number, subject: line.subject,
-                    rooms: line.rooms, teachers: named.isEmpty ? [book?.teacher?.id].compactMap(\.self) : named.sorted(),
+                    rooms: line.rooms,
+                    teachers: named.isEmpty ? [book?.teacher?.id].compactMap(\.self) : named.sorted(),
                     weeks: line.weeks, from: firstDay)
             }
         }

@@ -44,7 +44,8 @@ struct PreparedYear {
                 group_id in (
                     select id from study_group where school_id = \(school) and not class_ids && \(classes)::uuid[])
                 """
-            try tx.execute("delete from new_class where change_id = \(change.id) and class_id <> all(\(classes)::uuid[])")
+            try tx.execute(
+                "delete from new_class where change_id = \(change.id) and class_id <> all(\(classes)::uuid[])")
             try tx.execute("delete from planned_teacher where change_id = \(change.id) and \(idle)")
             for table: SQL in ["timetable_line", "plan_use"] {
                 try tx.execute(

@@ -81,11 +81,16 @@ struct ProposedSubgroups {
             guard let subject = old.subject, subjects.isEmpty || subjects.contains(subject) else { continue }
             let titles: [String] = former.filter { $0.subject == subject }.map { $0.title.lowercased() }
             guard let group = successor(of: old, subject, beside: titles, books) else { continue }
-            if !books.contains(where: { $0.group.id == group.id }) { books.append(book(group, subject, hasLessons: false)) }
+            if !books.contains(where: { $0.group.id == group.id }) {
+                books.append(book(group, subject, hasLessons: false))
+            }
             guard let index = books.firstIndex(where: { $0.group.id == group.id }) else { continue }
             let placed: Set<UUID> = Set(books.filter { $0.subject == subject }.flatMap { $0.members + $0.pupils })
-            books[index].pupils += (proposal.last.members[old.id] ?? []).filter { pupils.contains($0) && !placed.contains($0) }
-            let teacher: UUID? = proposal.last.teachers(of: subject, in: old.id).first(where: proposal.staffIDs.contains)
+            books[index].pupils += (proposal.last.members[old.id] ?? []).filter {
+                pupils.contains($0) && !placed.contains($0)
+            }
+            let teacher: UUID? = proposal.last.teachers(of: subject, in: old.id).first(
+                where: proposal.staffIDs.contains)
             books[index].teacher = books[index].teacher ?? teacher.map { ($0, .taughtPupils) }
         }
     }
@@ -93,18 +98,22 @@ struct ProposedSubgroups {
     /// Returns the subgroup that takes the pupils of a former one; nil if the week has none for them.
     ///
     /// - Parameter titles: the titles of all former subgroups in the subject, in small letters.
-    private func successor(of old: ClassGroup, _ subject: String, beside titles: [String], _ books: [Book]) -> ClassGroup? {
+    private func successor(of old: ClassGroup, _ subject: String, beside titles: [String], _ books: [Book])
+        -> ClassGroup?
+    {
         let inWeek: [ClassGroup] = books.filter { $0.subject == subject && $0.hasLessons }.map(\.group)
         let homes: [UUID] =
             old.classIDs.count == 1
             ? [one.record.id]
             : proposal.classes.filter { $0.sources.contains { old.classIDs.contains($0.id) } }.map(\.record.id)
-        let own: [ClassGroup] = (inWeek.isEmpty ? proposal.groups.values.filter { Set($0.classIDs) == Set(homes) } : inWeek)
+        let own: [ClassGroup] =
+            (inWeek.isEmpty ? proposal.groups.values.filter { Set($0.classIDs) == Set(homes) } : inWeek)
             .filter { $0.kind == .subgroup && $0.subject == subject }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }
         let title: String = old.title.lowercased()
         if let same = own.first(where: { $0.title.lowercased() == title }) { return same }
         // Without a group of its title it takes the first whose title nobody brings along, in the order of both.
-        let homeless: [String] = Set(titles).sorted().filter { title in !own.contains { $0.title.lowercased() == title } }
+        let homeless: [String] = Set(titles).sorted().filter { title in !own.contains { $0.title.lowercased() == title }
+        }
         let spare: [ClassGroup] = own.filter { !titles.contains($0.title.lowercased()) }
         let gender: Gender? = UnplacedPupils.gender(of: old.title)
         if own.contains(where: { UnplacedPupils.gender(of: $0.title) != nil }) {

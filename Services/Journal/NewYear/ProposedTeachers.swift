@@ -45,7 +45,8 @@ struct ProposedTeachers {
             books[index].plan = plan(of: book, grade: name.grade)
             guard book.teacher == nil else { continue }
             let ofPupils: [Named] = named(one.sources.map(\.id), .taughtPupils)
-            let ofGrade: [Named] = named([book.group.id, one.record.id] + proposal.parallel(of: one.record), .taughtGrade)
+            let ofGrade: [Named] = named(
+                [book.group.id, one.record.id] + proposal.parallel(of: one.record), .taughtGrade)
             let candidates: [Named] =
                 switch name.grade {
                 case 1: named(fourth, .finishedPrimary) + ofGrade
@@ -73,11 +74,15 @@ struct ProposedTeachers {
     private func employ(_ teacher: UUID, in all: inout [[Book]]) {
         let had: [LastYear.Teaching] = proposal.last.teachings.filter { $0.teachers.contains(teacher) }
         let subjects: Set<String> = Set(had.map(\.subject))
-        let loads: [UUID: Int] = Dictionary(grouping: all.joined().compactMap(\.teacher?.id), by: \.self).mapValues(\.count)
+        let loads: [UUID: Int] = Dictionary(grouping: all.joined().compactMap(\.teacher?.id), by: \.self).mapValues(
+            \.count)
         var best: (rank: Int, place: Int, index: Int)?
         for (place, one) in proposal.classes.enumerated() where !one.isTaken {
-            for (index, book) in all[place].enumerated() where subjects.contains(book.subject) && book.group.classIDs.count == 1 {
-                if let holder = book.teacher, [.entered, .accepted].contains(holder.reason) || loads[holder.id, default: 0] < 2 {
+            for (index, book) in all[place].enumerated()
+            where subjects.contains(book.subject) && book.group.classIDs.count == 1 {
+                if let holder = book.teacher,
+                    [.entered, .accepted].contains(holder.reason) || loads[holder.id, default: 0] < 2
+                {
                     continue
                 }
                 let wasHis: Bool = had.contains { $0.group.id == book.group.id && $0.subject == book.subject }

@@ -34,7 +34,8 @@ struct TakeProposal {
     ///
     /// - Returns: the groups that changed.
     func fillAccepted(_ books: [UUID: [NewYearProposal.Book]], in tx: borrowing Transaction) throws -> Set<UUID> {
-        try fill(proposal.classes.filter { $0.isTaken && !$0.isWithoutGroups }.flatMap { books[$0.record.id] ?? [] }, in: tx)
+        try fill(
+            proposal.classes.filter { $0.isTaken && !$0.isWithoutGroups }.flatMap { books[$0.record.id] ?? [] }, in: tx)
     }
 
     /// Makes the new subgroups, and adds the proposed pupils to theirs.

@@ -45,14 +45,18 @@ package enum WhenYearChanges {
                 var changed: Set<UUID> = []
                 if let was = known.scheduled {
                     let next = scheduled ?? day
-                    changed = try next.map { try prepared.move(from: was, to: $0, in: tx) } ?? turn.withdraw(from: was, in: tx)
+                    changed =
+                        try next.map { try prepared.move(from: was, to: $0, in: tx) }
+                        ?? turn.withdraw(from: was, in: tx)
                     changed.formUnion(try prepared.dropStrays(in: tx))
                 }
                 if !isSame || isMissed, let undone = known.applied?.day ?? (isMissed ? event.day : nil) {
                     changed.formUnion(try turn.takeBack(of: undone, in: tx))
                 }
                 if !isSame, let day { changed.formUnion(try turn.apply(on: day, at: now, in: tx)) }
-                if known.scheduled != nil, scheduled ?? day != nil { changed.formUnion(try prepared.fillSubgroups(in: tx)) }
+                if known.scheduled != nil, scheduled ?? day != nil {
+                    changed.formUnion(try prepared.fillSubgroups(in: tx))
+                }
                 return changed
             }
         }

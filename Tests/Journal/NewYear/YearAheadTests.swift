@@ -142,17 +142,25 @@ import Web
         #expect(try await prepared(for: school.masha, turning) == ["8В 2026-09-01"])
     }
 
-    @Test("LS-12: a kept week's clash is named, and mended by exchanging two lessons of one class") func clash() async throws {
+    @Test("LS-12: a kept week's clash is named, and mended by exchanging two lessons of one class") func clash()
+        async throws
+    {
         let turning = TurningSchool()
         let school: School = turning.school
         try await turning.open()
         func line(_ home: UUID, _ number: Int, _ subject: String, _ teacher: UUID) -> TimetableLine {
-            TimetableLine(id: .v7(), group: home, weekday: 1, number: number, subject: subject, rooms: [], teachers: [teacher])
+            TimetableLine(
+                id: .v7(), group: home, weekday: 1, number: number, subject: subject, rooms: [], teachers: [teacher])
         }
-        let timetable: SchoolTimetable = try await school.database.read { try SchoolTimetable.of(school: school.school, in: $0) }
+        let timetable: SchoolTimetable = try await school.database.read {
+            try SchoolTimetable.of(school: school.school, in: $0)
+        }
         var week = PlannedWeek(
             entered: [line(turning.sixth, 2, "Биология", school.biologist)],
-            kept: [line(turning.eighth, 2, "Биология", school.biologist), line(turning.eighth, 3, "Химия", school.stranger)],
+            kept: [
+                line(turning.eighth, 2, "Биология", school.biologist),
+                line(turning.eighth, 3, "Химия", school.stranger),
+            ],
             timetable, classes: { [$0] })
         let named: [UUID?] = week.clashes.map(\.teacher)
         #expect(named == [school.biologist])
@@ -161,7 +169,9 @@ import Web
         #expect(week.clashes.isEmpty && numbers == [3, 2])
     }
 
-    @Test("MV-11: the heads read what is unready, and a term without a timetable is no holidays") func unready() async throws {
+    @Test("MV-11: the heads read what is unready, and a term without a timetable is no holidays") func unready()
+        async throws
+    {
         let turning = TurningSchool()
         let school: School = turning.school
         let needs: String = turning.page + "/needs"

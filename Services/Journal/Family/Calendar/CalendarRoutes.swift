@@ -41,7 +41,8 @@ package enum CalendarRoutes {
             let zone = try Directory.zone(of: child.schoolID, in: tx)
             let today = zone.day(of: visit.now)
             let school = try SchoolEvents.of(
-                child, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) }, in: tx)
+                child, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) },
+                in: tx)
             guard let school else { return nil }
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
             let events = school + meals.map { $0.event(visit, in: zone) }

@@ -24,14 +24,16 @@ enum SchoolEvents {
         let from = min(today, max(today - back, snapshot.calendar.lastTurn ?? today - back))
         let to = today + ahead
         let present = child.classID.map { PastPlaces([], present: .init(schoolID: child.schoolID, classID: $0)) }
-        let places = try PastPlaces.adding(comingOf: child, to: present, through: to, snapshot.calendar, in: transaction)
+        let places = try PastPlaces.adding(
+            comingOf: child, to: present, through: to, snapshot.calendar, in: transaction)
         guard let places else { return nil }
         var lessons: [ICalendar.Event] = []
         for place in places.places(from: from, to: to) where place.classID != child.id {
             let days = (from...to).filter { places.place(on: $0) == place }
             guard let first = days.first, let last = days.last else { continue }
             lessons += try Self.lessons(
-                of: child, in: place.classID, from: first, to: last, snapshot.timetable(only: place.classID), today: today,
+                of: child, in: place.classID, from: first, to: last, snapshot.timetable(only: place.classID),
+                today: today,
                 zone, cancelled: cancelled, in: transaction)
         }
         let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)

@@ -43,7 +43,9 @@ struct DiaryReading: Sendable {
         self.child = child
         seesAbsence = powers.may(.seeAttendance, id)
         // Old weeks of a pupil who has moved are those of his old class.
-        let past = try child.classID.map { try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx) }
+        let past = try child.classID.map {
+            try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx)
+        }
         let schools = past?.places(from: monday, to: sunday).map(\.schoolID) ?? [child.schoolID]
         let stays = try OwnStays(of: id, in: tx)
         let snapshots = try TimetableSnapshot.of(
