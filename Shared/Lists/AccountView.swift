@@ -2,11 +2,25 @@ public import Tables
 public import Web
 
 /// The unused and the guessed parts of a file, for the partial `lists/account`: the first few shown, the rest folded.
+///
+/// Equal warnings are one line.
 public struct AccountView: Encodable, Sendable {
     struct Item: Encodable, Sendable {
         let place: String?
         let excerpt: String?
         let why: String
+        /// Each of the places that share this line, with what stands there; nil for a single place.
+        var each: Each?
+    }
+
+    struct Each: Encodable, Sendable {
+        struct Place: Encodable, Sendable {
+            let name: String
+            let content: String
+        }
+
+        let summary: String
+        let places: [Place]
     }
 
     struct Part: Encodable, Sendable {
@@ -18,15 +32,28 @@ public struct AccountView: Encodable, Sendable {
     let beyond: String?
 
     public init(_ account: CellAccount, _ visit: Visit) {
-        let unused = account.unused.map {
-            Item(place: visit.tr($0.place), excerpt: $0.excerpt.isEmpty ? nil : $0.excerpt, why: visit.tr($0.why))
+        let unused: [Item] = account.groups.map { Self.item($0, visit) }
+        let guesses: [Item] = account.repeatedGuesses.map { guess in
+            let sentences: [Sentence] = [guess.sentence, guess.likewise].compactMap(\.self)
+            return Item(place: nil, excerpt: nil, why: sentences.map { visit.tr($0) }.joined(separator: " "))
         }
-        let guesses = account.guesses.map { Item(place: nil, excerpt: nil, why: visit.tr($0)) }
         parts = [
             Part(heading: visit.tr("Not used from the file"), items: Folded(unused, shown: 3, visit)),
             Part(heading: visit.tr("Check that this is understood rightly"), items: Folded(guesses, shown: 3, visit)),
         ].filter { !$0.items.first.isEmpty }
         beyond = account.more > 0 ? visit.tr("Further places that were not used or were guessed: %@.", account.more) : nil
+    }
+
+    private static func item(_ group: CellAccount.Group, _ visit: Visit) -> Item {
+        let first: CellAccount.Entry = group.entries[0]
+        let excerpt: String? = first.excerpt.isEmpty ? nil : first.excerpt
+        guard group.entries.count > 1 else {
+            return Item(place: visit.tr(group.place), excerpt: excerpt, why: visit.tr(first.why))
+        }
+        let places: [Each.Place] = group.entries.map { Each.Place(name: visit.tr($0.place), content: $0.excerpt) }
+        return Item(
+            place: visit.tr(group.place), excerpt: nil, why: visit.tr(first.why),
+            each: Each(summary: visit.tr("What stands there"), places: places))
     }
 }
 

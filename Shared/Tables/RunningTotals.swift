@@ -2,36 +2,14 @@ import Foundation
 import Kernel
 
 /// Counts and adds up the rows of a list as they are read, to compare them with the totals that the file states.
-///
-/// A total may stand for the whole list or for its part since any earlier total, title or change of block.
 struct RunningTotals {
-    private struct Sum {
-        var now: Decimal = 0
-        /// What it was where a part began.
-        var earlier: Set<Decimal> = [0]
-        /// What it was at the last total, title or change of block.
-        var atLastPart: Decimal = 0
-
-        mutating func beginPart() {
-            earlier.insert(now)
-            atLastPart = now
-        }
-
-        /// The stated number if some part comes to it; else the last part or the whole, whichever is nearer.
-        func read(for stated: Decimal) -> Decimal {
-            if earlier.contains(now - stated) { return stated }
-            let part: Decimal = now - atLastPart
-            return part != 0 && abs(part - stated) < abs(now - stated) ? part : now
-        }
-    }
-
     /// The beginnings of the titles of columns that count things.
     private static let quantities: [String] = ["колич", "кол-во", "экз", "балл", "час"]
 
     private let summed: [TableKind.Column]
     private let blocks: [String]
-    private var count: Sum = Sum()
-    private var sums: [String: Sum] = [:]
+    private var count: RunningSum = RunningSum()
+    private var sums: [String: RunningSum] = [:]
     private var block: [String] = []
 
     init(_ kind: TableKind) {
@@ -46,9 +24,9 @@ struct RunningTotals {
         let own: [String] = blocks.map { row[$0] }
         if own != block { beginPart() }
         block = own
-        count.now += 1
+        count.add(1)
         for column in summed where !row[column.key].isEmpty {
-            sums[column.key, default: Sum()].now += Totals.number(in: row[column.key]) ?? 0
+            sums[column.key, default: RunningSum()].add(Totals.number(in: row[column.key]) ?? 0)
         }
     }
 
@@ -63,7 +41,7 @@ struct RunningTotals {
     ///   - cells: the row as it stands in its sheet.
     ///   - shape: tells which of its cells lie below which columns.
     func compare(_ cells: [String], label: Int, in shape: RowShape) -> [(stated: Decimal, read: Decimal)] {
-        guard count.now > 0, !Totals.isPart(cells[label]) else { return [] }
+        guard count.whole > 0, !Totals.isPart(cells[label]) else { return [] }
         let words: [String] = cells[label].foldedWords
         let amount: String? = Totals.amounts.first { stem in words.contains { $0.hasPrefix(stem) } }
         let below: [(stated: Decimal, read: Decimal)] = shape.fields.compactMap { column, place in
@@ -75,7 +53,7 @@ struct RunningTotals {
         }
         guard below.isEmpty else { return below }
         guard let stated = StatedTotal(cells, label: label).number else { return [] }
-        let known: [Sum] = summed.compactMap { sums[$0.key] }
+        let known: [RunningSum] = summed.compactMap { sums[$0.key] }
         if (known + [count]).contains(where: { $0.read(for: stated) == stated }) { return [(stated, stated)] }
         let isAmount: Bool = amount != nil || Int("\(stated)") == nil
         if isAmount { return known.count == 1 ? [(stated, known[0].read(for: stated))] : [] }

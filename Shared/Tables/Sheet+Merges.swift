@@ -43,6 +43,14 @@ extension Sheet {
         return found
     }
 
+    /// The same sheet without the rows of these numbers, and without the merged ranges that begin in them.
+    public func without(rows numbers: Set<Int>) -> Sheet {
+        guard !numbers.isEmpty else { return self }
+        var sheet: Sheet = replacing(rows: rows.filter { !numbers.contains($0.number) })
+        sheet.merges.removeAll { numbers.contains($0.rows.lowerBound) }
+        return sheet
+    }
+
     func replacing(rows: [Row]) -> Sheet {
         var sheet = Sheet(name: name, isHidden: isHidden, rows: rows, damage: damage)
         (sheet.merges, sheet.hiddenColumns) = (merges, hiddenColumns)

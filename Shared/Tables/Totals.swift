@@ -52,7 +52,7 @@ public enum Totals {
     }
 
     /// Whether a label speaks of some of the rows or of their average, and so cannot be compared with all of them.
-    static func isPart(_ cell: String) -> Bool {
+    public static func isPart(_ cell: String) -> Bool {
         let words: [String] = ClassTitle.words(cell.folded)
         let line: String = words.joined(separator: " ") + " "
         if parts.contains(where: line.hasPrefix) { return words.count <= 8 }

@@ -21,15 +21,27 @@ struct FormedList: Sendable {
     let name: String
     /// What is there, a row for each thing.
     let state: [SQL]
+    /// Nil for the lists of people, whose page finds the kind itself.
+    let kind: TableKind?
     /// Brings a file in.
     ///
     /// - Returns: why rows were not taken.
     let take: @Sendable (TableFile, borrowing Transaction) throws -> [String]
 
-    init(_ name: String, state: [SQL], take: @escaping @Sendable (TableFile, borrowing Transaction) throws -> [String]) {
+    init(
+        _ name: String, _ kind: TableKind? = nil, state: [SQL],
+        take: @escaping @Sendable (TableFile, borrowing Transaction) throws -> [String]
+    ) {
+        self.kind = kind
         self.name = name
         self.state = state
         self.take = take
+    }
+
+    /// What the reader says of a file's unused and guessed cells.
+    func account(of file: TableFile) throws -> [String] {
+        guard let kind else { return try Roster(file, as: ListUpload.kinds).tables.flatMap(\.account.lines) }
+        return try Table(file, as: [kind]).account.lines
     }
 
     /// All of these tables but for what is another at each import.
@@ -92,7 +104,7 @@ struct FormedSchool: Sendable {
             school: school, viewer: Viewer(personID: curator, sessionID: .v7(), rightsNumber: 1, name: "Кто-то"), now: Self.now,
             about: about,
             isPreview: false, done: RowsDone())
-        return FormedList(name, state: state) { file, tx in
+        return FormedList(name, door.kind, state: state) { file, tx in
             try door.take(Table(file, as: [door.kind]), context, tx, Outbox(service: "test")).bad.map { "\($0.line): \($0.why)" }
         }
     }
@@ -180,7 +192,7 @@ struct FormedSchool: Sendable {
             _ name: String, _ kind: TableKind, _ tables: [SQL],
             _ run: @escaping @Sendable (NamedRows, borrowing Transaction, Outbox) throws -> ImportReport
         ) -> FormedList {
-            FormedList(name, state: tables) { file, tx in
+            FormedList(name, kind, state: tables) { file, tx in
                 let report = try run(NamedRows(try Table(file, as: [kind])), tx, Outbox(service: "journal"))
                 return report.bad.map { "\($0.line): \($0.reason)" }
                     + (report.waiting > 0 ? ["\(report.waiting) rows wait for their pupils"] : [])
@@ -225,7 +237,7 @@ struct FormedSchool: Sendable {
         let school = school
         return [
             door("register", .registers, about: "bank", state: FormedList.all(of: "register_line")),
-            FormedList("subsidies", state: FormedList.all(of: "subsidy")) { file, tx in
+            FormedList("subsidies", LedgerLists.subsidies, state: FormedList.all(of: "subsidy")) { file, tx in
                 var refused: [String] = []
                 for row in try Table(file, as: [LedgerLists.subsidies]).asOldOne.rows {
                     do { _ = try ImportSubsidies.enter(row, in: tx, nil, at: Self.now) } catch let why as ImportSubsidies.LineRefused {
@@ -234,7 +246,7 @@ struct FormedSchool: Sendable {
                 }
                 return refused
             },
-            FormedList("ledger-days", state: FormedList.all(of: "school_calendar")) { file, tx in
+            FormedList("ledger-days", LedgerLists.calendar, state: FormedList.all(of: "school_calendar")) { file, tx in
                 try tx.remember(calendar: Table(file, as: [LedgerLists.calendar]).asOldOne, of: school).bad
             },
         ]

@@ -44,6 +44,8 @@ import Testing
 
     /// In this form spreadsheets have dropped zeros: whom its numbers mean is known where the clean list was brought before.
     private static let lostZeros = "18"
+    /// The form that has the titles of schools, and every cell as text.
+    private static let allText: String = "14"
 
     /// Brings files in one after another and takes it all back.
     private func made(_ list: FormedList, of paths: [URL], in database: Database) async throws -> Made {
@@ -55,8 +57,12 @@ import Testing
                 return Made(refused: [refused.description])
             }
         }
+        return try await made(list, from: files, in: database)
+    }
+
+    private func made(_ list: FormedList, from files: [TableFile], in database: Database) async throws -> Made {
         do {
-            return try await database.transaction { [files] tx -> Made in
+            return try await database.transaction { tx -> Made in
                 var made = Made()
                 for file in files { made.refused = try list.take(file, tx) }
                 for query in list.state { made.there += try tx.rows(query, as: String.self) }
@@ -90,7 +96,21 @@ import Testing
                 verdicts[form] = .misread("there is \(more.sorted()), and not \(less.sorted()); said was \(made.refused)")
             }
         }
+        let texts: URL = try #require(files.first { $0.lastPathComponent.hasPrefix(Self.allText) })
+        try await checkOtherShapes(of: list, sample: texts, database)
         return Line(list: list.name, verdicts: verdicts)
+    }
+
+    /// Adds each kind of row that is no data to a sample, empties each cell of a row, and saves it as DOCX.
+    private func checkOtherShapes(of list: FormedList, sample: URL, _ database: Database) async throws {
+        let sheet: Sheet = try #require(try TableFile(contentsOfFile: sample.path).grids().first)
+        let seed: Int = list.name.utf8.reduce(0) { $0 + Int($1) }
+        let misread: [String] = try await OtherShapes.misread(sheet.rows.map(\.cells), seed: seed) { data, name in
+            let file: TableFile = try TableFile(data, name: name)
+            let made: Made = try await made(list, from: [file], in: database)
+            return OtherShapes.Outcome(stored: made.there, refused: made.refused, said: (try? list.account(of: file)) ?? [])
+        }
+        #expect(misread == [], "\(list.name)")
     }
 
     private func lines(

@@ -55,7 +55,7 @@ public struct SampleBook: Sendable {
         return "<worksheet><cols>\(hidden)</cols><sheetData>\(rows.joined())</sheetData><mergeCells>\(merges)</mergeCells></worksheet>"
     }
 
-    private static func escaped(_ text: String) -> String {
+    static func escaped(_ text: String) -> String {
         text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing("\"", with: "&quot;")
     }
 

@@ -53,6 +53,17 @@ import Testing
         #expect(file.accountOfGrids.guesses.map(\.values) == [["Обед", "3, 4, 5"], ["Архив", "1"]])
     }
 
+    @Test("An inline string is read once, wherever a cached value stands beside it") func inlineAndCached() throws {
+        let inline: String = "<is><r><t>Про</t></r><r><t>бина</t></r></is>"
+        let cells: [String] = [
+            "<c t='inlineStr'><v>Пробина</v>\(inline)</c>", "<c t='inlineStr'>\(inline)<v>Пробина</v></c>",
+            "<c t='s'><v>0</v>\(inline)</c>", "<c t='inlineStr'><v>Пробина</v><is><t/></is></c>",
+            "<c t='str'><v>Пробина</v><v>Пробина</v></c>",
+        ]
+        let read: [Sheet] = try TableFile(SampleBook(cells.joined(separator: ";")).xlsx, name: "list.xlsx").grids()
+        #expect(read.first?.rows.first?.cells == Array(repeating: "Пробина", count: 5))
+    }
+
     @Test("The same in ODS, with its hidden sheets and merged cells") func ods() throws {
         let content = """
             <document><style name="h"><table-properties display="false"/></style>

@@ -81,7 +81,8 @@ import Testing
             "Приём пищи;Блюдо;Калорийность;Цена;Примечание\nОбед;Всего один суп;220 ккал;40 руб.;Итого\n;Чай;2 кДж\nОбед;Итого за обед;222;40"
         let read = try table(SampleBook(text, merges: ["A2:A3", "D2:D3"]), as: Self.menu)
         #expect(values(read, "meal", "dish", "kcal", "price") == ["Обед|Всего один суп|220|40", "Обед|Чай|2 кДж|"])
-        #expect(read.totals.map(\.line) == [4] && read.account.guesses.count == 2)
+        #expect(read.totals.map(\.line) == [4] && read.account.guesses.count == 3)
+        #expect(read.account.guesses.last?.values == ["4", "222", "220"])
         #expect(!Totals.isLabel("Всего один день") && !Totals.isLabel("Итоги года") && Totals.isLabel("Всего учащихся: 25"))
     }
 

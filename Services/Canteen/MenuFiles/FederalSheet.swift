@@ -122,7 +122,7 @@ struct FederalSheet {
     // MARK: The dishes
 
     private mutating func readRows() {
-        var totals: [String] = []
+        var prices: RunningSum = RunningSum()
         var blanks: [String] = []
         // The meals above a repeated header: in a day's menu one of them again begins another menu.
         var seen: Set<MealKind> = []
@@ -138,11 +138,8 @@ struct FederalSheet {
                 continue
             }
             let labels = dish.isEmpty ? ["week", "day_no", "meal", "section"].map { cell($0, row) } : [dish]
-            if labels.contains(where: { Totals.isLabel($0) || $0.lowercased().hasPrefix("среднее знач") }) {
-                totals.append("\(row.number)")
-                use(places.values, of: row)
-                continue
-            }
+            if skipsAsNoDish(row, labels: labels, prices: &prices) { continue }
+            if !meal.isEmpty { prices.beginPart() }
             if !isCycle {
                 let named = places["date"] == nil ? Self.date(in: row)?.day : try? WrittenDay(cell("date", row)).day
                 if named != nil && date != nil && named != date || WrittenMeal(meal).map({ finished.contains($0.kind) }) == true {
@@ -159,7 +156,10 @@ struct FederalSheet {
                 last["meal"] = dish
                 use(row.cells.indices, of: row)
             } else if !dish.isEmpty {
-                do { seen.insert(try readDish(row)) } catch { bad.append((error, dish)) }
+                do {
+                    seen.insert(try readDish(row))
+                    prices.add(Totals.number(in: cell("price_rub", row)) ?? 0)
+                } catch { bad.append((error, dish)) }
                 use(places.filter { $0.key != "date" }.values, of: row)
             } else if let column = places["section"], FoodSection.usual.contains(row[column]) {
                 blanks.append("\(row.number)")
@@ -167,8 +167,28 @@ struct FederalSheet {
             }
         }
         let place = name.isEmpty ? Sentence("Rows") : Sentence("Sheet «%@»", name)
-        account.skip(place, cells: totals, why: Sentence("These rows are totals."))
         account.skip(place, cells: blanks, why: Sentence("These rows name a section and no dish."))
+    }
+
+    /// Names a total, a signature, a footer or the numbers of the columns; a total's price is compared with the dishes'.
+    ///
+    /// - Parameter labels: the cells in which a total may have its words.
+    /// - Returns: whether the row is one of these.
+    private mutating func skipsAsNoDish(_ row: Sheet.Row, labels: [String], prices: inout RunningSum) -> Bool {
+        let price: Decimal? = Totals.number(in: cell("price_rub", row))
+        let side: SideRow? = SideRow(row.cells) ?? SideRow(section: row.cells)
+        if let label = labels.first(where: Totals.isLabel) {
+            let stated: Decimal? = Totals.isPart(label) ? nil : price
+            let read: [Decimal] = stated.map { [prices.read(for: $0)] } ?? []
+            account.skipTotal(row: row.number, of: name, cells: row.cells, stated: stated, read: read)
+            prices.beginPart()
+        } else if let side, side == .numbering || price == nil {
+            account.skip(row: row.number, of: name, cells: row.cells, why: side.why)
+        } else {
+            return false
+        }
+        use(row.cells.indices, of: row)
+        return true
     }
 
     private mutating func skipMenu(from index: Int) {

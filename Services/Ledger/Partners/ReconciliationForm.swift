@@ -13,9 +13,9 @@ struct ReconciliationForm: Sendable {
         let partner = Input.line("partner", .tr("Whose register"), maximumLength: 500).explained(.tr("Choose whose register it is."))
         let day = Input.day("day", .tr("Day, if nothing was paid on it")).optional
         let file = Input.file(
-            "file", .tr("The register's file"), accept: ".csv,.txt,text/csv,text/plain",
+            "file", .tr("The register's file"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,text/csv,text/plain",
             hint: .tr(
-                "CSV in UTF-8 or windows-1251, the header first: txn_id,date,account,sum. What was known of its days is replaced. One of more than a megabyte is brought in by the operator."
+                "Excel, Word or CSV, with the header txn_id,date,account,sum. What was known of its days is replaced. One of more than a megabyte is brought in by the operator."
             )
         ).optional
         /// As much as a request holds.

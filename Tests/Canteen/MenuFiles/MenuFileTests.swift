@@ -88,7 +88,8 @@ import Testing
         let file = try Self.read(SampleBook(Self.cycle + rows))
         let saturday = ["1.6 secondBreakfast 2 смена: Груша", "1.6 lunch 2 смена: Щи", "1.6 dinner 2 смена: Сырники"]
         #expect(Self.meals(file) == ["1.5 breakfast: Омлет"] + saturday)
-        #expect(file.bad.isEmpty && Self.account(file).contains("(3 · 7): These rows are totals."))
+        #expect(file.bad.isEmpty && Self.account(file).contains("200 · 31): It is a total. It agrees with what was read."))
+        #expect(Self.account(file).contains("397 · 86): It is a total. It agrees with what was read."))
         #expect(Self.account(file).contains("A meal that names no shift is served in: 2 смена."))
     }
 

@@ -14,6 +14,8 @@ enum HeavyFiles {
     static func tables() async throws -> [File] {
         let repeated = "<table><table-row number-rows-repeated='60000'><table-cell><p>\(long)</p></table-cell></table-row></table>"
         let merged = "<row><c t='s'><v>0</v></c></row>" + "<row><c r='B1'><v>1</v></c></row>".times(6000) + "<mergeCell ref='A1:A6000'/>"
+        let downwards: String =
+            "<tr><tc><p><t>\(long)</t></p></tc></tr>" + "<tr><tc><vMerge/></tc><tc><p><t>1</t></p></tc></tr>".times(6000)
         let shared = "<si><t> \(long)</t></si>"
         return [
             try await workbook("nested", texts: "<a>".times(6_000_000)),
@@ -24,6 +26,7 @@ enum HeavyFiles {
             try await workbook("many names", texts: (0..<10_000).map { "<a\($0)/>" }.joined()),
             try await workbook("wide rows", rows: "<row><c r='IV1'><v>1</v></c></row>".times(30_000)),
             try await zip("repeated rows.ods", ["content.xml": repeated]),
+            try await zip("merged text.docx", ["word/document.xml": "<document><tbl>\(downwards)</tbl></document>"]),
         ]
     }
 

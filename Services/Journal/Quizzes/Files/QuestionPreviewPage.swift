@@ -73,7 +73,7 @@ extension QuestionPreviewPage {
                 label: visit.tr("These columns could mean the same. Which one is to be read?"))
         }
         columns = Routes.address("/journal/quizzes/{quiz}/list/columns", quiz.id)
-        let isTable = [".csv", ".xlsx", ".xls", ".ods"].contains { upload?.fileName.lowercased().hasSuffix($0) == true }
+        let isTable = [".csv", ".xlsx", ".xls", ".ods", ".docx"].contains { upload?.fileName.lowercased().hasSuffix($0) == true }
         let isPastedTable = upload.map { $0.fileName.isEmpty && !$0.content.isEmpty } ?? false
         otherColumns = isTable || isPastedTable ? upload.map { quiz.columnsAddress($0.id) } : nil
         report = imported.map { QuestionListReport($0.list, visit) }

@@ -53,7 +53,10 @@ struct QuestionInputs: Inputs {
 /// The fields for importing many questions: pasted text, a file, or both.
 struct QuestionListInputs: Inputs {
     let text = Input.text("text", .tr("Questions"), maximumLength: 1 << 20).or("")
-    let file = Input.file("file", .tr("Or a file"), accept: ".txt,.gift,.xml,.csv,.xlsx,.xls,.ods").optional
+    let file = Input.file(
+        "file", .tr("Or a file"), accept: ".txt,.gift,.xml,.csv,.xlsx,.xls,.ods,.docx",
+        hint: .tr("A text, GIFT, Moodle XML, or a table in Excel or Word (DOCX).")
+    ).optional
 }
 
 /// The fields of the forms on an import's preview.

@@ -114,7 +114,8 @@ struct FileTimetable: Codable, Sendable, Equatable {
         }
         var grids: [(sheet: Sheet, grid: Grid?)] = []
         var count = 0
-        for sheet in sheets {
+        let charts: [RowsBesideLessons] = sheets.map { RowsBesideLessons($0) }
+        for sheet in charts.map(\.chart) {
             grids.append((sheet, try Self.grid(of: sheet)))
             count += grids.last?.grid?.lessons.count ?? 0
             guard count <= Self.maximumLessons else { throw .tooManyLessons }
@@ -140,6 +141,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
             account.add(grid.account)
             left += grid.left.map { Left(place: $0.place, reason: $0.reason, what: (grids.count > 1 ? "«\(sheet.name)» " : "") + $0.what) }
         }
+        for (rows, read) in zip(charts, grids) { account.add(rows.account(lessons: read.grid?.lessons ?? [])) }
         noteOverlaps(of: grids.map { $0.grid?.lessons ?? [] })
         add(grids.flatMap { $0.grid?.lessons ?? [] }, bells: bells)
         joinWeeks()

@@ -1,0 +1,83 @@
+extension CellAccount {
+    /// The rows or the columns that are unused for one reason.
+    public struct Group: Sendable {
+        /// «Rows 4, 9»; the entry's own place where there is one entry.
+        public let place: Sentence
+        public let entries: [Entry]
+    }
+
+    /// A guess, and the further rows of which the same is said.
+    public struct Repeated: Sendable, Equatable {
+        public let sentence: Sentence
+        public internal(set) var rows: [String] = []
+
+        /// The sentence that names the further rows; nil where there are none.
+        public var likewise: Sentence? {
+            rows.isEmpty ? nil : Sentence("The same holds for rows: %@.", CellAccount.list(rows))
+        }
+    }
+
+    /// The unused parts with equal warnings joined, in the order of their first entries.
+    public var groups: [Group] {
+        var joined: [[Entry]] = []
+        var places: [[Sentence]: Int] = [:]
+        for entry in unused {
+            guard let kind = Self.plural(of: entry.place, names: "") else {
+                joined.append([entry])
+                continue
+            }
+            let index: Int = places[[kind, entry.why]] ?? joined.count
+            places[[kind, entry.why]] = index
+            if index == joined.count { joined.append([]) }
+            joined[index].append(entry)
+        }
+        return joined.map { entries in
+            let names: String = Self.list(entries.map { Self.name(of: $0.place) })
+            let plural: Sentence? = entries.count > 1 ? Self.plural(of: entries[0].place, names: names) : nil
+            return Group(place: plural ?? entries[0].place, entries: entries)
+        }
+    }
+
+    /// The guesses, of which those that differ only in their row are one.
+    public var repeatedGuesses: [Repeated] {
+        var joined: [Repeated] = []
+        var places: [Sentence: Int] = [:]
+        for guess in guesses {
+            let before: [Substring] = guess.text.split(separator: "%@", omittingEmptySubsequences: false)
+            guard let row = before.firstIndex(where: { $0.hasSuffix("Row ") || $0.hasSuffix(" row ") }),
+                row < guess.values.count
+            else {
+                joined.append(Repeated(sentence: guess))
+                continue
+            }
+            var others: [String] = guess.values
+            others.remove(at: row)
+            let key: Sentence = Sentence(guess.text, all: others)
+            if let index = places[key] {
+                joined[index].rows.append(guess.values[row])
+            } else {
+                places[key] = joined.count
+                joined.append(Repeated(sentence: guess))
+            }
+        }
+        return joined
+    }
+
+    /// Names several places of one kind; nil for a kind that is never joined.
+    private static func plural(of place: Sentence, names: String) -> Sentence? {
+        switch place.text {
+        case "Row %@", "Sheet «%@», row %@": Sentence("Rows %@", names)
+        case "Column %@", "Column «%@»": Sentence("Columns %@", names)
+        case "Sheet «%@»": Sentence("Sheets %@", names)
+        default: nil
+        }
+    }
+
+    private static func name(of place: Sentence) -> String {
+        place.text.hasSuffix("»") ? "«\(place.values.joined())»" : RowNames.name(of: place)
+    }
+
+    private static func list(_ names: [String]) -> String {
+        names.prefix(12).joined(separator: ", ") + (names.count > 12 ? " …" : "")
+    }
+}

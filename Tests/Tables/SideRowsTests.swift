@@ -1,0 +1,102 @@
+import Foundation
+import Support
+import Tables
+import Testing
+
+@Suite("Rows that are no data") struct SideRowsTests {
+    private static let books: TableKind = TableKind(
+        "books",
+        [
+            .init("title", "название", value: .line, isRequired: true), .init("author", "автор", value: .line),
+            .init("year", "год", value: .number), .init("copies", "экземпляров", value: .number),
+        ])
+
+    private func table(_ text: String, as kind: TableKind = books) throws -> Table {
+        try Table(try TableFile(SampleBook(text).xlsx, name: "list.xlsx"), as: [kind])
+    }
+
+    @Test(
+        "A total in any wording, and the number that it states",
+        arguments: [
+            ("Всего часов;168", 168), ("ОБЩЕЕ КОЛИЧЕСТВО ЧАСОВ ПО ПРОГРАММЕ;;68 ч;4", 68), ("Итого за 1 четверть: 16 часов", 16),
+            ("Всего по 7Б классу — 25 чел.", 25), ("Часов всего;34", 34), ("Количество учащихся: 31", 31),
+            ("Всего детей из многодетных семей;12", 12), ("Всего выдано;1 250", 1250), ("Итого за 2 полугодие", nil),
+            ("из них девочек;12", nil), ("Итого по разделу 3", nil),
+        ] as [(String, Int?)])
+    func totals(row: String, count: Int?) throws {
+        #expect(try #require(StatedTotal(row.components(separatedBy: ";"))).count == count)
+    }
+
+    @Test(
+        "Titles, topics and questions that only begin like a total or a signature",
+        arguments: [
+            "Всего один день", "Всего понемногу", "Итоги года", "Итог урока", "Итоговая контрольная работа", "Общая биология",
+            "Сумма углов треугольника", "Всего часов в сутках?", "Количество теплоты", "Директор Лев Ильич", "Число 5",
+            "Учитель ___ в класс", "Страница истории", "Лист", "Дата основания Москвы", "Всего 3 дня до лета",
+        ])
+    func data(cell: String) {
+        #expect(StatedTotal([cell]) == nil && SideRow([cell]) == nil && SideRow(section: [cell]) == nil)
+    }
+
+    @Test("A book stays a book, and what signs or closes the list does not become one") func signatures() throws {
+        let read: Table = try table(
+            """
+            Название;Автор;Год;Экземпляров
+            1;2;3;4
+            Раздел 1. Проза
+            Библиотекарь;Елизаров М.Ю.;2007;1
+            Директор школы;;2020;2
+            1;2;3;4
+            Всего один день;;1985;3
+            Библиотекарь ______;Зуева А.А.
+            Исп. Савина И.Л.
+            М.П.
+            «___» ________ 2026 г.
+            Страница 1 из 1
+            """)
+        #expect(read.rows.map(\.line) == [4, 5, 7] && read.damage.isEmpty)
+        #expect(read.account.groups.map(\.place.description) == ["Rows 2, 6", "Row 3", "Rows 8, 9, 10, 11", "Row 12"])
+    }
+
+    @Test("A total is compared with the rows or a column, of its part or of the whole list") func compared() throws {
+        let read: Table = try table(
+            """
+            Название;Автор;Год;Экземпляров
+            Лес;;2001;10
+            Степь;;2002;5
+            Итого;;;15
+            Река;;2003;7
+            Итого;;;7
+            Всего наименований;;;3
+            Всего экземпляров: 22
+            Всего;;;23
+            Всего наименований: 4
+            """)
+        #expect(read.account.groups.map(\.place.description).suffix(2) == ["Rows 4, 6, 7, 8", "Rows 9, 10"])
+        #expect(read.account.guesses.map(\.values) == [["9", "23", "22"], ["10", "4", "3"]])
+    }
+
+    @Test("Guesses that differ only in their row are one") func repeated() {
+        var account: CellAccount = CellAccount()
+        for (row, hours) in [("3", "2"), ("5", "4"), ("8", "2")] { account.guess(Sentence("Row %@ has %@ h.", row, hours)) }
+        #expect(account.repeatedGuesses.map(\.sentence.description) == ["Row 3 has 2 h.", "Row 5 has 4 h."])
+        #expect(account.repeatedGuesses.map(\.rows) == [["8"], []])
+    }
+
+    @Test("Samples mean the same with such rows, with an empty cell and in Word", arguments: 0..<8)
+    func shapes(seed: Int) async throws {
+        let samples: [(TableKind, String)] = [
+            (Self.books, "Название;Автор;Год;Экземпляров\nЛес;Иксов;2001;10\nСтепь;Игреков;2002;5"),
+            (ShapesTests.family, "ФИО;Класс;Телефон\nЛосев Ян;7Б;89160000001\nЛи Мэй;7А;89160000002"),
+            (ShapesTests.family, "Класс;ФИО\n7Б;Лосев Ян\n7А;Ли Мэй"),
+        ]
+        for (kind, text) in samples {
+            let misread: [String] = try await OtherShapes.misread(SampleBook(text).sheets[0].rows, seed: seed) { data, name in
+                let table: Table = try Table(try TableFile(data, name: name), as: [kind])
+                let stored: [String] = table.rows.map { row in kind.columns.map { row[$0.key] }.joined(separator: "|") }
+                return OtherShapes.Outcome(stored: stored, refused: table.damage.map(\.reason), said: table.account.lines)
+            }
+            #expect(misread == [])
+        }
+    }
+}
