@@ -86,9 +86,9 @@ public enum Totals {
 
     /// Whether the words after «Всего» begin with what is counted, and are no sentence of a story or a sum to solve.
     private static func namesWhatIsCounted(_ words: [String], in cell: String) -> Bool {
-        guard words.count <= 9, let noun = words.first(where: { $0.count > 1 && !links.contains($0) }) else {
-            return false
-        }
+        guard words.count <= 9, words.first.flatMap({ Int($0) }) == nil,
+            let noun = words.first(where: { $0.count > 1 && !links.contains($0) })
+        else { return false }
         let isStory: Bool = cell.split(separator: ". ").dropFirst().contains { $0.first?.isUppercase == true }
         let hasEnding: Bool = noun.count > 4 && endings.contains(where: noun.hasSuffix)
         return !isStory && (isCounted(noun) || hasEnding || words.first == "по")

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Support
 import Tables
 import Testing
@@ -29,8 +30,9 @@ import Testing
             1;1;Завтрак;гор.блюдо;Каша;200;150;20
             1;2;Обед;1 блюдо;Щи;250;90;24
             """
+        let day: Day = try #require(Day("2027-03-04"))
         let misread: [String] = try await misread(sample, seed: seed) { data, name in
-            let outcome = try MenuFile(TableFile(data, name: name), ration: "все").outcome(for: nil) { "\($0)" }
+            let outcome = try MenuFile(TableFile(data, name: name), ration: "все").outcome(for: day) { "\($0)" }
             return Outcome(
                 stored: (outcome.stored ?? []).map { "\($0.cells)" }, refused: outcome.bad.map { "\($0.why)" },
                 said: outcome.account?.lines ?? [])

@@ -83,12 +83,12 @@ import Testing
         #expect(account.repeatedGuesses.map(\.rows) == [["8"], []])
     }
 
-    @Test("Samples mean the same with such rows, with an empty cell and in Word", arguments: 0..<8)
+    @Test("Samples mean the same with such rows, with an empty cell and in Word", arguments: Seeds.of(0..<12))
     func shapes(seed: Int) async throws {
         let samples: [(TableKind, String)] = [
             (Self.books, "Название;Автор;Год;Экземпляров\nЛес;Иксов;2001;10\nСтепь;Игреков;2002;5"),
             (ShapesTests.family, "ФИО;Класс;Телефон\nЛосев Ян;7Б;89160000001\nЛи Мэй;7А;89160000002"),
-            (ShapesTests.family, "Класс;ФИО\n7Б;Лосев Ян\n7А;Ли Мэй"),
+            (ShapesTests.family, "Класс;ФИО;Дата рождения\n7Б;Лосев Ян;02.03.2013\n7А;Ли Мэй;03.03.2013"),
         ]
         for (kind, text) in samples {
             let misread: [String] = try await OtherShapes.misread(SampleBook(text).sheets[0].rows, seed: seed) { data, name in

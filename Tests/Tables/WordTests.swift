@@ -36,7 +36,8 @@ import Testing
             cell("Итого", "<w:gridSpan w:val='3'/>") + cell("3"),
             cell("Конец", "<w:hMerge w:val='restart'/>") + cell("", "<w:hMerge/>" + two) + cell(""),
         ]
-        let read: [String] = try cells("<w:tbl><w:tblGrid>\(grid)</w:tblGrid><w:tr>\(rows.joined(separator: "</w:tr><w:tr>"))</w:tr></w:tbl>")
+        let read: [String] = try cells(
+            "<w:tbl><w:tblGrid>\(grid)</w:tblGrid><w:tr>\(rows.joined(separator: "</w:tr><w:tr>"))</w:tr></w:tbl>")
         #expect(read == ["Класс|ФИО|Телефон", "7Б|Лосев Ян|1", "7Б|Котов Лев|2", "|Ли Мэй|3", "Итого|Итого|3", "Конец|Конец"])
     }
 
@@ -47,7 +48,8 @@ import Testing
             "<w:p><w:del><w:r><w:delText>было</w:delText><w:br/></w:r></w:del><w:ins><w:r><w:t>стало</w:t></w:r></w:ins>"
             + "<w:moveFrom><w:r><w:t>ушло</w:t></w:r></w:moveFrom><w:r><w:instrText>PAGE</w:instrText></w:r></w:p>"
         let deleted: String = "<w:tr><w:trPr><w:del/></w:trPr>\(cell("9"))\(cell("удалена"))</w:tr></w:tbl>"
-        let body: String = SampleBook.wordTable([[number, broken], [number, changed], [number, table("д;е\nж")], [number, ""]])
+        let body: String =
+            SampleBook.wordTable([[number, broken], [number, changed], [number, table("д;е\nж")], [number, ""]])
             .dropLast("</w:tbl>".count) + deleted
         #expect(try cells(body) == ["1|а\nб\nв г", "2|стало", "3|д е\nж"])
         #expect(try file(body).accountOfGrids.lines.joined().contains("tracked changes"))

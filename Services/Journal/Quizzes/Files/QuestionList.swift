@@ -90,7 +90,9 @@ extension QuestionList {
             if MoodleXML.isOne(content) { return try MoodleXML.read(content) }
             let file = try TableFile(content, name: name)
             if var list = try QuestionTable.read(file, chosen: chosen) {
-                if ["xl/media/", "word/media/", "Pictures/"].contains(where: { file.form != .text && content.range(of: Data($0.utf8)) != nil }) {
+                if ["xl/media/", "word/media/", "Pictures/"].contains(where: {
+                    file.form != .text && content.range(of: Data($0.utf8)) != nil
+                }) {
                     list.cells.guess(Sentence("The pictures of a workbook are not read: add them to their questions afterwards."))
                 }
                 return list

@@ -18,11 +18,12 @@ struct RowsBesideLessons {
         var account: CellAccount = CellAccount()
         guard !rows.isEmpty else { return account }
         // Groups that are taught side by side make one hour.
-        let hours: Set<FoundLesson.Slot> = Set(lessons.map { lesson in
-            FoundLesson.Slot(
-                schoolClass: lesson.classes.first, group: nil, weekday: lesson.weekday, hour: lesson.hour,
-                weeks: .mask(.everyWeek), shift: lesson.shift)
-        })
+        let hours: Set<FoundLesson.Slot> = Set(
+            lessons.map { lesson in
+                FoundLesson.Slot(
+                    schoolClass: lesson.classes.first, group: nil, weekday: lesson.weekday, hour: lesson.hour,
+                    weeks: .mask(.everyWeek), shift: lesson.shift)
+            })
         var counts: [String: Int] = ["": hours.count]
         for hour in hours {
             let schoolClass: String = hour.schoolClass ?? ""

@@ -16,7 +16,9 @@ struct TimetableImporter: Importer {
 
     static let file = Input.file(
         "file", .tr("The file"), accept: ".xlsx,.xls,.ods,.docx,.csv,.txt,.xml",
-        hint: .tr("The table that hangs in the hall or a list of lessons (Excel, Word), or a file of aSc Timetables, Untis (GPU001), FET or XHSTT.")
+        hint: .tr(
+            "The table that hangs in the hall or a list of lessons (Excel, Word), or a file of aSc Timetables, Untis (GPU001), FET or XHSTT."
+        )
     ).checked(.tr("Choose a file.")) { file, _ in !file.content.isEmpty }
     static let from = Input.holdsFrom
     static let take = Input.yesWhenSent("take")
