@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Lists
 import Support
 import Tables
 import Testing
