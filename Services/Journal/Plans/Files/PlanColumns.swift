@@ -53,6 +53,27 @@ extension PlanColumns {
         self.init(titles: titles, roles: roles)
     }
 
+    /// Tells the columns of a table without a head by their cells: topics, with numbers before them or hours after.
+    ///
+    /// It is nil where several columns have words, or the first row may be a head of unknown titles.
+    init?(ofHeadless rows: [Sheet.Row]) {
+        let wide: [Sheet.Row] = rows.filter { row in
+            row.cells.count { !$0.isEmpty } > 1 && StatedTotal(row.cells) == nil && SideRow(row.cells) == nil
+        }
+        let all: Range<Int> = 0..<(wide.map(\.cells.count).max() ?? 0)
+        func isWords(_ cell: String) -> Bool {
+            cell.contains(where: \.isLetter) && PlanWords.hours(cell) == nil && PlanWords.numbers(cell) == nil
+        }
+        let wordy: [Int] = all.filter { column in wide.contains { isWords($0[column]) } }
+        guard wordy.count == 1, let topic = wordy.first else { return nil }
+        let number: Int? = all.first { column in column < topic && wide.allSatisfy { PlanWords.numbers($0[column]) != nil } }
+        let hours: Int? = all.first { column in column > topic && wide.allSatisfy { PlanWords.hours($0[column]) != nil } }
+        guard number != nil || hours != nil else { return nil }
+        self.init(
+            titles: all.map { _ in "" },
+            roles: all.map { $0 == topic ? .topic : $0 == number ? .number : $0 == hours ? .hours : nil })
+    }
+
     /// What the question about a plan's columns offers.
     static let kind = TableKind(
         "lesson plan",
@@ -79,8 +100,9 @@ extension PlanColumns {
         for other in topics where other != topic {
             roles[other] = other < topic && !roles.contains(.section) && Self.rank(ofTopic: titles[other]) > 0 ? .section : nil
         }
-        // Of several columns of hours «Всего» is the one.
-        if let all = roles.indices.first(where: { roles[$0] == .hours && titles[$0].foldedWords.contains("всего") }) {
+        // Of several columns of hours «Всего» is the one, or that of the school's own programme.
+        let ofHours: [Int] = roles.indices.filter { roles[$0] == .hours }
+        if let all = ofHours.first(where: { titles[$0].foldedWords.contains { $0 == "всего" || $0.hasPrefix("рабоч") } }) {
             for other in roles.indices where roles[other] == .hours && other != all { roles[other] = nil }
         }
         for index in roles.indices where roles[index] != .number && roles[index] != .date && roles[..<index].contains(roles[index]) {
@@ -107,6 +129,7 @@ extension PlanColumns {
         let isSection = begins("раздел") || has("глава", "модуль", "блок", "section")
         let isNumber = title.first == "№" || ["n", "no", "nn", "номер", "пп"].contains(words.first ?? "") || words == ["п", "п"]
         if isNumber && !has("тема") || words == ["урок"] { return isSection || has("темы", "четверти") ? nil : .number }
+        if begins("деятельност"), !isTopic, has("вид", "виды", "форма", "формы") { return nil }
         if has("вид", "виды", "форма", "формы", "тип") && (has("работы", "работ", "задания") || begins("контрол")) || words == ["контроль"]
         {
             return .work

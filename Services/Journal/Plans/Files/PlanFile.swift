@@ -9,6 +9,9 @@ struct PlanFile: Sendable {
     /// The first head as one row and some rows below it, for the question about columns; empty without a head.
     var beginning: [Sheet.Row] = []
     var chosen: PlanColumns.Chosen = [:]
+    var totals = PlanTotals()
+    /// Whether any topic may be the sum of the rows under it. That is tried where the lessons exceed the file's total.
+    private(set) var hasUnmarkedSums = false
 
     private static let maximumRows = 3000
     /// The maximum number of characters read from a cell.
@@ -25,95 +28,99 @@ struct PlanFile: Sendable {
     static func read(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen) async throws -> PlanFile {
         try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade, chosen: chosen) }
     }
-
-    /// Returns the only filled sheet of a file if it has one column, which may be topics without a head.
-    static func onlyColumn(of file: TableFile) throws(FileRefused) -> Sheet? {
-        let sheets = try file.grids().filter { !$0.rows.isEmpty }
-        let isNarrow = sheets.count == 1 && sheets[0].rows.allSatisfy { $0.cells.dropFirst().allSatisfy(\.isEmpty) }
-        return isNarrow ? sheets[0] : nil
-    }
 }
 
 extension PlanFile {
+    /// A sheet that is read, with its columns where it has no head.
+    private typealias Source = (sheet: Sheet, name: String, columns: PlanColumns?)
+
     init(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen = [:]) throws(FileRefused) {
         self.chosen = chosen
-        if let name, [".doc", ".docx", ".odt", ".rtf"].contains(where: name.lowercased().hasSuffix) {
-            throw FileRefused(Sentence("This is a text document: open it, copy its table and paste it into the field above."))
+        if let name, [".odt", ".rtf"].contains(where: name.lowercased().hasSuffix) {
+            throw FileRefused(
+                Sentence("This document cannot be read: save it as .docx, or paste its table into the field above."))
         }
         let file = try TableFile(content, name: name ?? "")
         account = file.accountOfGrids
+        let sources: [Source]
         if let text = file.plainText, !text.lowercased().hasPrefix("sep=") {
-            try read(text, isPasted: name == nil)
+            sources = [try source(in: text, isPasted: name == nil)]
         } else {
-            try read(file.grids(), grade: grade)
+            sources = try self.sources(in: file, grade: grade)
         }
+        let plain: PlanFile = try reading(sources)
+        hasUnmarkedSums = plain.totals.whole.map { $0 < plain.lines.count } ?? false
+        let summed: PlanFile? = hasUnmarkedSums ? try reading(sources) : nil
+        self = summed.flatMap { $0.lines.count == $0.totals.whole ? $0 : nil } ?? plain
         guard !lines.isEmpty else { throw FileRefused(Sentence("There is no topic below the head of the table.")) }
     }
 
-    /// Reads a file of one column, of which its author has said that it holds topics.
-    init(topics file: TableFile) throws(FileRefused) {
-        account = file.accountOfGrids
-        guard let sheet = try Self.onlyColumn(of: file) else { throw Self.noHead }
-        try read(topics: sheet)
-        guard !lines.isEmpty else { throw Self.noHead }
+    private func reading(_ sources: [Source]) throws(FileRefused) -> PlanFile {
+        var table = PlanTable(into: self)
+        for source in sources { try table.read(source.sheet, name: source.name, columns: source.columns) }
+        try table.finish()
+        return table.file
     }
 
     /// Parses text as a table, with the separator that gives the header the most known columns.
     /// Counting separators would not work: topics are full of commas.
-    private mutating func read(_ text: String, isPasted: Bool) throws(FileRefused) {
+    private mutating func source(in text: String, isPasted: Bool) throws(FileRefused) -> Source {
         var best: (sheet: Sheet, known: Int, notes: CellAccount)?
-        var bare: Sheet?
+        var tried: [Sheet] = []
         for separator in ["\t", ";", ",", "|"] where separator == "\t" || text.contains(separator) {
             guard let grid = try TableFile(text: "sep=\(separator)\n\(text)").grids().first else { continue }
             let lines = try Self.bounded(grid.rows).map { Sheet.Row(number: $0.number - 1, cells: $0.cells) }
             let word = separator == "\t" ? WordRows(lines) : nil
             let sheet = Sheet(name: "", rows: word?.rows ?? lines, damage: grid.damage.map { ($0.row - 1, $0.why) })
-            if word != nil { bare = sheet }
+            if separator != "," { tried.append(sheet) }
             let known = PlanTable.head(of: sheet, chosen: chosen)?.roles.count { $0 != nil }
             guard let known, known > best?.known ?? 0 else { continue }
             best = (sheet, known, word?.account ?? CellAccount())
         }
         if let best {
             account.add(best.notes)
-            return try read(best.sheet, name: "", columns: nil)
+            return (best.sheet, "", nil)
         }
-        guard isPasted, let bare, bare.rows.allSatisfy({ $0.cells.count == 1 }), !bare.rows.allSatisfy({ $0[0].contains(";") }) else {
-            throw Self.noHead
-        }
-        try read(topics: bare)
+        if let table = tried.first(where: { PlanColumns(ofHeadless: $0.rows) != nil }) { return try headless(table) }
+        // Lines that mostly have a separator are a table of something else.
+        guard let lines = tried.first, lines.rows.count(where: { $0[0].contains(";") }) * 2 <= lines.rows.count,
+            isPasted || !lines.rows.allSatisfy({ $0[0].contains(",") })
+        else { throw Self.noHead }
+        return try headless(lines)
     }
 
-    private mutating func read(topics sheet: Sheet) throws(FileRefused) {
-        account.guess(Sentence("There is no head: each line is taken as the topic of one lesson."))
-        try read(sheet, name: "", columns: .bare)
+    private mutating func sources(in file: TableFile, grade: Int) throws(FileRefused) -> [Source] {
+        let sheets: [Sheet] = try file.grids()
+        let taken: [PlanSheets.Taken] =
+            file.form == .docx
+            ? PlanSheets.ofDocument(sheets, grade: grade, chosen: chosen)
+            : PlanSheets.ofWorkbook(sheets, grade: grade, chosen: chosen)
+        guard !taken.isEmpty else {
+            let filled: [Sheet] = sheets.filter { !$0.rows.isEmpty }
+            guard filled.count == 1 else { throw Self.noHead }
+            return [try headless(filled[0])]
+        }
+        for (index, sheet) in sheets.enumerated() where !taken.contains(where: { $0.index == index }) {
+            account.skip(sheet, why: Sentence("Another sheet is read as the plan."))
+        }
+        return taken.map { (sheets[$0.index], sheets.count > 1 ? sheets[$0.index].name : "", $0.columns) }
     }
 
-    /// Reads the plan from a workbook: all sheets named after terms, else the grade's sheet, else the first plan.
-    private mutating func read(_ sheets: [Sheet], grade: Int) throws(FileRefused) {
-        let plans = sheets.indices.filter { PlanTable.head(of: sheets[$0], chosen: chosen) != nil }
-        guard let first = plans.first else { throw Self.noHead }
-        let ofPeriods = plans.filter { PlanWords.namesPeriod(sheets[$0].name) }
-        let ofGrade = plans.first { index in
-            let name = sheets[index].name
-            return !name.folded.hasPrefix("лист") && !name.folded.hasPrefix("sheet") && name.split { !$0.isNumber }.contains("\(grade)")
+    /// Takes a sheet without a head as topics, alone or with their numbers and hours.
+    private mutating func headless(_ sheet: Sheet) throws(FileRefused) -> Source {
+        let rows: [Sheet.Row] = try Self.bounded(sheet.rows)
+        let filled: Set<Int> = Set(rows.flatMap { row in row.cells.indices.filter { !row[$0].isEmpty } })
+        if filled.count == 1, let column = filled.first {
+            account.guess(Sentence("There is no head: each line is taken as the topic of one lesson."))
+            let topics: [Sheet.Row] = rows.map { Sheet.Row(number: $0.number, cells: [$0[column]], isHidden: $0.isHidden) }
+            return (Sheet(name: "", rows: topics, damage: sheet.damage), "", .bare)
         }
-        let taken = ofPeriods.count > 1 ? ofPeriods : [ofGrade ?? first]
-        for (index, sheet) in sheets.enumerated() {
-            if taken.contains(index) {
-                try read(sheet, name: sheets.count > 1 ? sheet.name : "", columns: nil)
-            } else {
-                account.skip(sheet, why: Sentence("Another sheet is read as the plan."))
-            }
+        guard let columns = PlanColumns(ofHeadless: rows), let topic = columns[.topic] else { throw Self.noHead }
+        account.guess(Sentence("There is no head: column %@ is taken as the topics.", Sheet.letters(ofColumn: topic)))
+        if let hours = columns[.hours] {
+            account.guess(Sentence("Column %@ is taken as the hours.", Sheet.letters(ofColumn: hours)))
         }
-    }
-
-    private mutating func read(_ sheet: Sheet, name: String, columns: PlanColumns?) throws(FileRefused) {
-        if let damage = sheet.damage.first {
-            throw FileRefused(Sentence("Row %@ cannot be read: a quotation mark is opened there and not closed.", "\(damage.row)"))
-        }
-        var table = PlanTable(name: name, into: self)
-        try table.read(Self.bounded(sheet.rows), merges: sheet.mergesByRow, columns: columns)
-        self = table.file
+        return (sheet, "", columns)
     }
 
     /// The rows without control characters, and with cells of a bounded length.

@@ -1,3 +1,4 @@
+import Foundation
 import Kernel
 import Tables
 
@@ -10,13 +11,10 @@ struct PlanTable {
 
     private(set) var file: PlanFile
     /// The sheet's name; empty unless the file has several sheets.
-    private let name: String
+    private var name = ""
     private var columns = PlanColumns.bare
-    private var section: String?
-    /// The row that opens the current section, with the hours that it states.
-    private var sectionHead: (row: Sheet.Row, hours: Int?)?
-    /// The number of plan lines when the section began; `partBegan` is the number at the last total or term.
-    private var sectionBegan = 0
+    private var sections = PlanSections()
+    /// The number of plan lines at the last total or term.
     private var partBegan = 0
     /// The numbers with which the next lesson may begin.
     private var expected: [Int] = []
@@ -24,8 +22,10 @@ struct PlanTable {
     private var open = 0
     /// Sample values of the columns that are not read, by column index.
     private var unread: [Int: [String]] = [:]
+    /// The rows whose empty hours were taken as one lesson.
+    private var withoutHours: [String] = []
 
-    init(name: String, into file: PlanFile) { (self.name, self.file) = (name, file) }
+    init(into file: PlanFile) { self.file = file }
 
     static func head(of sheet: Sheet, chosen: PlanColumns.Chosen) -> PlanColumns? {
         let rows = (try? PlanFile.bounded(sheet.rows.prefix(headWithin + 1))) ?? []
@@ -44,9 +44,19 @@ struct PlanTable {
     /// Reads a sheet's rows into ``file``.
     ///
     /// - Parameters:
-    ///   - merges: the merged cells, by row index.
+    ///   - name: empty unless the file has several sheets.
     ///   - given: the columns of a table without a header.
-    mutating func read(_ rows: [Sheet.Row], merges: [Int: [Sheet.Merge]], columns given: PlanColumns?) throws(FileRefused) {
+    mutating func read(_ sheet: Sheet, name: String, columns given: PlanColumns?) throws(FileRefused) {
+        if let damage = sheet.damage.first {
+            throw FileRefused(
+                Sentence("Row %@ cannot be read: a quotation mark is opened there and not closed.", "\(damage.row)"))
+        }
+        let rows: [Sheet.Row] = try PlanFile.bounded(sheet.rows)
+        let merges: [Int: [Sheet.Merge]] = sheet.mergesByRow
+        self.name = name
+        columns = given ?? columns
+        // The last row that a merged title of the head covers.
+        var headEnd: Int = -1
         var index = 0
         var hasHead = given != nil
         while index < rows.count {
@@ -60,6 +70,7 @@ struct PlanTable {
                     nameUnread()
                 }
                 (columns, hasHead) = (head.columns, true)
+                headEnd = merges[index]?.first { $0.columns.lowerBound == columns[.topic] }?.rows.upperBound ?? -1
                 index += head.height
                 if file.beginning.isEmpty {
                     let below = rows[index...].prefix(20).filter { $0.cells.count { !$0.isEmpty } > 1 }
@@ -67,15 +78,24 @@ struct PlanTable {
                 }
                 continue
             }
-            if hasHead {
+            if row.number <= headEnd {
+                skip(row, Sentence("It belongs to the head of the table."))
+            } else if hasHead {
                 try read(row, merges: merges[index] ?? [], before: rows[(index + 1)...])
             } else {
                 skip(row, Sentence("It stands above the head of the table."))
             }
             index += 1
         }
-        endSection()
         nameUnread()
+    }
+
+    /// Ends the open sections, after the last sheet.
+    mutating func finish() throws(FileRefused) {
+        try endSections(keepingOuter: false)
+        guard !withoutHours.isEmpty else { return }
+        let rows: String = withoutHours.prefix(12).joined(separator: ", ") + (withoutHours.count > 12 ? "…" : "")
+        file.account.guess(Sentence("Where the hours are empty, one lesson is taken. Rows: %@.", rows))
     }
 
     private func cell(_ role: PlanColumns.Role, of row: Sheet.Row) -> String { columns[role].map { row[$0] } ?? "" }
@@ -106,9 +126,7 @@ struct PlanTable {
     private mutating func read(_ row: Sheet.Row, merges: [Sheet.Merge], before following: ArraySlice<Sheet.Row>) throws(FileRefused) {
         let filled = row.cells.indices.filter { !row[$0].isEmpty }
         guard !filled.isEmpty else { return }
-        if filled.count > 1, filled.allSatisfy({ row[$0] == "\($0 + 1)" }), row[columns[.topic] ?? 0] != "" {
-            return skip(row, Sentence("It numbers the columns."))
-        }
+        if let side = side(row) { return skip(row, side.why) }
         if Sheet.fault(of: cell(.topic, of: row)) != nil || Sheet.fault(of: cell(.hours, of: row)) != nil {
             throw FileRefused(Sentence("Row %@ shows an error in place of its topic or hours: put the value there.", place(row)))
         }
@@ -119,7 +137,7 @@ struct PlanTable {
             row[index].contains(where: \.isLetter) && PlanWords.numbers(row[index]) == nil && PlanWords.hours(row[index]) == nil
                 && !PlanWords.isRoman(row[index].foldedWords.joined()) && (filled.count == 1 || columns[.date] != index)
         }
-        if let label, PlanWords.isTotal(row[label]) { return total(row, label: label) }
+        if let label, PlanWords.isTotal(row[label], isNumbered: number != nil) { return try total(row, label: label) }
         if let label, number == nil, PlanWords.namesPeriod(row[label]), label == columns[.topic] || cell(.topic, of: row).isEmpty {
             partBegan = file.lines.count
             return skip(row, Sentence("Lessons get their days from the timetable."))
@@ -127,8 +145,11 @@ struct PlanTable {
         if let label, number == nil, isHolidays(row, label: label, before: following) {
             return skip(row, Sentence("Lessons get their days from the timetable."))
         }
-        if let label, isSection(row, label: label, number: number, merges: merges, next: following.first) {
-            begin(section: row[label], in: row, hours: row.cells.dropFirst(label + 1).lazy.compactMap(PlanWords.hours).first)
+        if let label,
+            isSection(row, label: label, number: number, merges: merges, next: following.first)
+                || label == columns[.topic] && takeAsSum(row, number: number, of: following)
+        {
+            try begin(heading: row, label: label)
             let others = filled.filter { $0 > label && PlanWords.hours(row[$0]) == nil }.map { row[$0] }
             return file.account.skip(row: row.number, of: name, cells: others, why: Sentence("Of a section only its name is read."))
         }
@@ -144,6 +165,35 @@ struct PlanTable {
             file.account.guess(Sentence("Row %@ has no hours and is taken as one lesson. If it is a section, delete the row.", place(row)))
         }
         try lesson(row, number: number, merges: merges)
+    }
+
+    /// Returns what a row is if it numbers the columns, or is a signature or a footer. A topic may read like either.
+    private func side(_ row: Sheet.Row) -> SideRow? {
+        let topic: String = cell(.topic, of: row)
+        if topic == "2", row.cells.filter({ !$0.isEmpty }) == ["1", "2"] { return .numbering }
+        guard let side = SideRow(row.cells) else { return nil }
+        if side == .numbering { return topic.isEmpty ? nil : side }
+        return numbers(of: row) == nil && PlanWords.hours(cell(.hours, of: row)) == nil ? side : nil
+    }
+
+    /// Whether a topic's hours are those of the rows under it, which is then said.
+    ///
+    /// The rows must look subordinate, unless the file's total has shown that it is written so.
+    private mutating func takeAsSum(_ row: Sheet.Row, number: PlanWords.Numbers?, of following: ArraySlice<Sheet.Row>) -> Bool {
+        guard let hours = PlanWords.hours(cell(.hours, of: row)), hours > 1 else { return false }
+        let isHeading: Bool = PlanWords.looksLikeSection(cell(.topic, of: row))
+        var below: [Int] = []
+        for next in following.lazy.filter({ !$0.isEmpty }).prefix(hours + 1) {
+            let topic: String = cell(.topic, of: next)
+            guard !topic.isEmpty, !PlanWords.isTotal(topic), !PlanWords.looksLikeSection(topic), side(next) == nil else { break }
+            let isSubordinate: Bool = isHeading || number != nil && numbers(of: next) == nil
+            guard isSubordinate || file.hasUnmarkedSums && below.reduce(0, +) < hours else { break }
+            below.append(PlanWords.hours(cell(.hours, of: next)) ?? 1)
+        }
+        guard below.count > 1, below.reduce(0, +) == hours else { return false }
+        file.account.guess(
+            Sentence("Row %@ is taken as a section: its hours are those of the rows under it.", place(row)))
+        return true
     }
 
     /// Whether a row without a number marks a break between lessons. Holidays are also a topic, in languages above all.
@@ -187,7 +237,8 @@ struct PlanTable {
             merge.columns.contains(topic) && merge.columns.count(where: { columns.roles.dropFirst($0).first.flatMap(\.self) != nil }) > 1
         }
         if isWide || PlanWords.namesSection(text) && !hasTask && (hours != 1 || next.flatMap(numbers) != nil) { return true }
-        guard !hasTask, hours != 1, let next, !text.folded.hasPrefix("резерв") else { return false }
+        let sharesNumber = merges.contains { $0.rows.lowerBound < row.number && $0.columns.lowerBound == columns[.number] }
+        guard !hasTask, !sharesNumber, hours != 1, let next, !text.folded.hasPrefix("резерв") else { return false }
         let lacksHours = hours == nil && PlanWords.hours(cell(.hours, of: next)) != nil
         guard numbers(of: next) != nil || lacksHours && PlanWords.looksLikeSection(text) else { return false }
         if !PlanWords.looksLikeSection(text) { file.account.guess(Self.takenAsSection(row: place(row), text)) }
@@ -198,35 +249,79 @@ struct PlanTable {
         Sentence("Row %@, «%@», has no number and is taken as a section.", row, String(text.oneLine.prefix(60)))
     }
 
+    // MARK: - Sections and totals
+
+    /// Begins the section that a row of its own names. One cell may hold a «Раздел» and its first «Тема».
+    private mutating func begin(heading row: Sheet.Row, label: Int) throws(FileRefused) {
+        var text: String = row[label]
+        let lines: [String] = text.split(maxSplits: 1, whereSeparator: \.isNewline).map(String.init)
+        if lines.count == 2, PlanWords.namesSection(lines[0]), PlanWords.titleAndHours(lines[0]).hours != nil,
+            PlanWords.looksLikeSection(lines[1])
+        {
+            try begin(section: lines[0], in: row)
+            text = lines[1]
+        }
+        let own: Int? = PlanWords.hours(cell(.hours, of: row))
+        let beside: Int? = row.cells.dropFirst(label + 1).lazy.compactMap(PlanWords.hours).first
+        let mayBeTopic: Bool = own != nil && (label == columns[.section] || !PlanWords.namesSection(text))
+        try begin(section: text, in: row, hours: own ?? beside, mayBeTopic: mayBeTopic, mayNest: label != columns[.section])
+    }
+
     /// - Parameter hours: the section's hours, if a cell beside its name states them.
-    private mutating func begin(section text: String, in row: Sheet.Row, hours: Int? = nil) {
+    private mutating func begin(
+        section text: String, in row: Sheet.Row, hours: Int? = nil, mayBeTopic: Bool = false, mayNest: Bool = false
+    ) throws(FileRefused) {
         let title = PlanWords.titleAndHours(text)
         let name = String(title.text.prefix(PlanLine.longestText))
-        guard name != section else { return }
-        endSection()
-        (section, sectionBegan, sectionHead) = (name, file.lines.count, (row, title.hours ?? hours))
+        guard name != sections.inner?.name else { return }
+        try endSections(keepingOuter: mayNest && sections.encloses(name, lessons: file.lines.count))
+        sections.begin(
+            .init(row: row, name: name, hours: title.hours ?? hours, began: file.lines.count, mayBeTopic: mayBeTopic))
     }
 
-    private mutating func endSection() {
-        guard let (row, hours) = sectionHead else { return }
-        let count = file.lines.count - sectionBegan
-        if count == 0 {
-            skip(row, Sentence("It is taken as a section, and no lesson stands below it."))
-        } else if let hours, hours != count {
-            file.account.guess(
-                Sentence("The section in row %@ names %@ h, but its lessons come to %@.", place(row), "\(hours)", "\(count)"))
-        }
+    private mutating func endSections(keepingOuter: Bool) throws(FileRefused) {
+        try fillSection(unless: keepingOuter && sections.outer == nil)
+        if let inner = sections.endInner(keepingOuter: keepingOuter) { compare(inner) }
+        if !keepingOuter, let outer = sections.endOuter() { compare(outer) }
     }
 
-    private mutating func total(_ row: Sheet.Row, label: Int) {
-        skip(row, Sentence("It is a total."))
-        let stated =
-            row.cells.dropFirst(label + 1).lazy.compactMap(PlanWords.hours).first ?? row[label].foldedWords.lazy.compactMap { Int($0) }.last
-        let count = file.lines.count
-        if let stated, ![count, count - sectionBegan, count - partBegan].contains(stated) {
-            file.account.guess(
-                Sentence("Row %@ names a total of %@, but the lessons above it come to %@.", place(row), "\(stated)", "\(count)"))
-        }
+    /// Makes lessons of a section that has hours and no rows.
+    private mutating func fillSection(unless isDivided: Bool = false) throws(FileRefused) {
+        guard !isDivided, let heading = sections.inner, heading.mayBeTopic, heading.began == file.lines.count,
+            let hours = heading.hours, hours > 0, !heading.name.isEmpty
+        else { return }
+        guard file.lines.count + hours <= LessonPlan.longest else { throw PlanFile.tooLong }
+        file.lines += Array(repeating: PlanLine(section: sections.name, topic: heading.name), count: hours)
+        expected = []
+        open = 0
+        file.account.guess(
+            Sentence("Row %@ has hours and no topics under it: its name is taken as their topic.", place(heading.row)))
+    }
+
+    private mutating func compare(_ heading: PlanSections.Heading) {
+        let count: Int = file.lines.count - heading.began
+        guard count > 0 else { return skip(heading.row, Sentence("It is taken as a section, and no lesson stands below it.")) }
+        guard let hours = heading.hours else { return }
+        file.totals.notePart(agrees: hours == count)
+        guard hours != count else { return }
+        file.account.guess(
+            Sentence("The section in row %@ names %@ h, but its lessons come to %@.", place(heading.row), "\(hours)", "\(count)"))
+    }
+
+    private mutating func total(_ row: Sheet.Row, label: Int) throws(FileRefused) {
+        try fillSection()
+        let count: Int = file.lines.count
+        let named: Int? = StatedTotal(row.cells, label: label).count
+        // Another column of hours may stand first; but in a pasted row the cells may have slipped.
+        let agrees: Bool = PlanWords.hours(cell(.hours, of: row)) == count
+        let stated: Int? = PlanWords.countsWorks(row[label]) ? nil : named.map { agrees ? count : $0 }
+        let parts: [Int] = [sections.inner?.began, partBegan, sections.outer?.began].compactMap { $0.map { count - $0 } }
+        let isOfPart: Bool = PlanWords.namesPart(row[label]) || stated != count && parts.contains { $0 == stated }
+        let read: [Int] = isOfPart ? parts + [count] : [count]
+        file.account.skipTotal(
+            row: row.number, of: name, cells: row.cells, stated: stated.map { Decimal($0) }, read: read.map { Decimal($0) })
+        guard let stated else { return }
+        if isOfPart { file.totals.notePart(agrees: read.contains(stated)) } else { file.totals.whole = stated }
         partBegan = count
     }
 
@@ -241,14 +336,14 @@ struct PlanTable {
             let role = columns.roles.dropFirst(index).first.flatMap(\.self)
             if role == nil || role == .date, unread[index, default: []].count < 3 { unread[index, default: []].append(row[index]) }
         }
-        if !cell(.section, of: row).isEmpty { begin(section: cell(.section, of: row), in: row) }
+        if !cell(.section, of: row).isEmpty { try begin(section: cell(.section, of: row), in: row) }
         let own = text(.topic, of: row).map { columns == .bare ? Self.withoutNumber($0) : $0 }
         guard let topic = own ?? above?.topic else { return skip(row, Sentence("It has no topic.")) }
-        var line = PlanLine(section: section, topic: topic)
+        var line = PlanLine(section: sections.name, topic: topic)
         line.work = text(.work, of: row, longest: PlanLine.longestWork) ?? (isFromAbove(.work) ? above?.work : nil)
         line.homework = text(.homework, of: row) ?? (isFromAbove(.homework) ? above?.homework : nil)
         line.minutes = minutes(of: row) ?? (isFromAbove(.minutes) ? above?.minutes : nil) ?? line.homework.flatMap(PlanWords.closingMinutes)
-        if own == nil, open > 0, cell(.hours, of: row).isEmpty {
+        if own == nil || isFromAbove(.hours), open > 0, cell(.hours, of: row).isEmpty {
             file.lines[file.lines.count - open] = line
             open -= 1
             return check(number, count: 1, row)
@@ -257,6 +352,11 @@ struct PlanTable {
         guard count > 0 else { return skip(row, Sentence("It has no hours.")) }
         guard file.lines.count + count <= LessonPlan.longest else { throw PlanFile.tooLong }
         check(number, count: count, row)
+        if columns[.hours] != nil, cell(.hours, of: row).isEmpty, count == 1, row.cells.count(where: { !$0.isEmpty }) > 1 {
+            withoutHours.append(place(row))
+        }
+        // A total above this lesson was not the plan's.
+        file.totals.whole = nil
         file.lines += Array(repeating: line, count: count)
         open = count - 1
         if [.work, .control, .practical].allSatisfy({ columns[$0] == nil }), let work = PlanWords.work(inTopic: topic) {
@@ -338,7 +438,7 @@ struct PlanTable {
             expected = []
             return
         }
-        let beginsSection = range.lowerBound == 1 && sectionBegan == file.lines.count
+        let beginsSection = range.lowerBound == 1 && (sections.inner?.began ?? 0) == file.lines.count
         if let next = expected.isEmpty ? (file.lines.isEmpty ? 1 : nil) : expected.last, range.lowerBound != next,
             !expected.contains(range.lowerBound), !beginsSection
         {

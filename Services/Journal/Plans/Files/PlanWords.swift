@@ -57,7 +57,8 @@ enum PlanWords {
     static func namesSection(_ cell: String) -> Bool {
         let words = String(cell.prefix(40)).foldedWords
         guard let first = words.first, words.count > 1 else { return false }
-        let isCounted = Int(words[1]) != nil || isRoman(words[1])
+        // «II» and «III» are also typed as the letters that look like them.
+        let isCounted = Int(words[1]) != nil || isRoman(words[1]) || first == "раздел" && ["п", "ш"].contains(words[1])
         return isCounted && ["раздел", "глава", "модуль", "блок", "часть", "unit", "module"].contains(first)
             || first == "раздел" && cell.dropFirst(6).drop(while: \.isWhitespace).first.map { ":«\"".contains($0) } == true
     }
@@ -75,12 +76,34 @@ enum PlanWords {
     /// «Введение (4 ч)», «Введение — 4 часа» and «Введение. 4 часа.» all give «Введение» and 4.
     static func titleAndHours(_ cell: String) -> (text: String, hours: Int?) {
         let text = cell.oneLine
+        if let composed = titleAndComposedHours(text) { return composed }
         guard let last = text.lastIndex(where: \.isNumber), let before = text[..<last].lastIndex(where: { !$0.isNumber }) else {
             return (text, nil)
         }
         let end = text[before...].dropFirst().filter { $0 != "." }
         let title = String(text[...before].reversed().drop { " (-–—,.:".contains($0) }.reversed())
         guard end.folded.contains("ч"), !title.isEmpty, let hours = hours(end) else { return (text, nil) }
+        return (title, hours)
+    }
+
+    /// Reads hours in several figures: «Наречие 2ч + 1Р.р» has 3, and «Глагол (6 ч, из них 1 к/р)» has 6.
+    private static func titleAndComposedHours(_ text: String) -> (text: String, hours: Int?)? {
+        guard text.count < 300, text.contains("+") || text.contains("из них") || text.contains("в том числе"),
+            let first = text.firstMatch(of: /[ (–—-](\d{1,3}) ?(?:часов|часа|час|ч)(?![а-яё])\.?/),
+            var hours = Int(first.output.1)
+        else { return nil }
+        let title: String = String(text[..<first.range.lowerBound].reversed().drop { " (-–—,.:".contains($0) }.reversed())
+        let rest: Substring = text[first.range.upperBound...].drop { " ,;:".contains($0) }
+        guard !title.isEmpty else { return nil }
+        guard rest.hasPrefix("+") else {
+            return ["из них", "в том числе", "("].contains(where: rest.hasPrefix) ? (title, hours) : nil
+        }
+        for part in rest.split(separator: "+") {
+            let figure: Substring = part.drop(while: \.isWhitespace)
+            let digits: Substring = figure.prefix(while: \.isNumber)
+            guard digits.count <= 2, let more = Int(digits), figure.count <= 16, !figure.contains("мин") else { return nil }
+            hours += more
+        }
         return (title, hours)
     }
 
@@ -127,5 +150,22 @@ enum PlanWords {
         return nil
     }
 
-    static func isTotal(_ cell: String) -> Bool { Totals.isLabel(cell) || cell.foldedLine.hasPrefix("общее количество час") }
+    /// - Parameter isNumbered: whether the row has a lesson's number.
+    static func isTotal(_ cell: String, isNumbered: Bool = false) -> Bool {
+        Totals.isLabel(cell) || !isNumbered && worksCounted.contains(String(cell.prefix(20)).foldedWords.first ?? "")
+    }
+
+    private static let worksCounted: [String] = ["контрольных", "практических", "лабораторных", "проверочных"]
+
+    /// Whether a total counts works and not lessons: «Всего контрольных работ».
+    static func countsWorks(_ label: String) -> Bool {
+        let words: [String] = label.foldedWords
+        return words.prefix(3).contains(where: worksCounted.contains) && !words.prefix(3).contains { $0.hasPrefix("час") }
+    }
+
+    /// Whether a total is that of a section or a term: «Итого по разделу», «Всего за 1 четверть».
+    static func namesPart(_ label: String) -> Bool {
+        let stems: [String] = ["разделу", "теме", "главе", "модулю", "блоку", "четверт", "полугод", "триместр"]
+        return label.foldedWords.contains { word in stems.contains(where: word.hasPrefix) }
+    }
 }

@@ -87,8 +87,9 @@ struct WordRows {
         let isNumbered = columns[.number] == 0
         func isNumber(_ cell: String) -> Bool { isNumbered && cell.first?.isNumber == true && PlanWords.numbers(cell) != nil }
         func standsAlone(_ cells: [String]) -> Bool {
-            cells.first { !$0.isEmpty }.map { PlanWords.looksLikeSection($0) || PlanWords.isTotal($0) || PlanWords.namesPeriod($0) }
-                ?? false
+            guard let first = cells.first(where: { !$0.isEmpty }) else { return false }
+            return PlanWords.looksLikeSection(first) || PlanWords.isTotal(first) || PlanWords.namesPeriod(first)
+                || SideRow(cells) != nil
         }
         func beginsRow(_ next: Sheet.Row) -> Bool {
             // «10.09» is the second date of a cell.

@@ -15,8 +15,6 @@ struct PlanImporter: UploadReceiver {
     private static let inputs = PlanInputs.upload
     /// The `about` of an upload that was pasted.
     private static let pasted = "pasted"
-    /// The `about` of a file that has one column and no head.
-    private static let headless = "headless"
 
     var endpoint: ImportEndpoint {
         var endpoint = ImportEndpoint(PlanRoutes.upload, parameter: "list", .enterLessons, file: Self.inputs.file)
@@ -52,9 +50,6 @@ struct PlanImporter: UploadReceiver {
                 if try await question(about: table, visit).isWorthAsking(about: table) {
                     return ReceivedFile(source, about: about, asksForColumns: true)
                 }
-                if file != nil, try await BackgroundThread.run({ try PlanFile.onlyColumn(of: table) != nil }) {
-                    return ReceivedFile(source, about: Self.headless, asksForColumns: true)
-                }
             }
             throw file == nil ? FieldErrors(Self.inputs.text, visit.tr(refused.sentence)) : refused
         }
@@ -62,7 +57,6 @@ struct PlanImporter: UploadReceiver {
 
     func columns(of upload: ImportedList, _ visit: Visit) async throws -> ColumnChoice {
         var file = try await TableFile.read(upload.content, name: upload.fileName)
-        if upload.about == Self.headless { return try await choice(ofOnlyColumnIn: file, visit) }
         if let rows = try? await read(upload, for: gradebook(visit)).beginning, !rows.isEmpty {
             file = TableFile(file, rows: rows)
         }
@@ -104,22 +98,8 @@ struct PlanImporter: UploadReceiver {
         return ColumnQuestion(school: school, kinds: [.init(kind, "A new plan")], names: names)
     }
 
-    /// Asks whether a column without a title holds topics. Its first row stays a lesson, and nothing is remembered.
-    private func choice(ofOnlyColumnIn file: TableFile, _ visit: Visit) async throws -> ColumnChoice {
-        let title = visit.tr("Column %@", "A")
-        let rows = try await BackgroundThread.run { try PlanFile.onlyColumn(of: file)?.rows ?? [] }
-        let kind = ColumnQuestion.Kind(PlanColumns.kind.calling([title: "topic"]), "A new plan")
-        let question = ColumnQuestion(school: try await owner(visit).school, kinds: [kind], names: ColumnNames())
-        let titled = TableFile(file, rows: [Sheet.Row(number: 0, cells: [title])] + rows)
-        return ColumnChoice(question, about: titled, section: "gradebook")
-    }
-
     private func read(_ upload: ImportedList, for planned: PlannedBook) async throws -> PlanFile {
-        if upload.about == Self.headless {
-            let file = try await TableFile.read(upload.content, name: upload.fileName)
-            return try await BackgroundThread.run { try PlanFile(topics: file) }
-        }
-        return try await read(upload.content, name: upload.about == Self.pasted ? nil : upload.fileName, for: planned)
+        try await read(upload.content, name: upload.about == Self.pasted ? nil : upload.fileName, for: planned)
     }
 
     private func read(_ content: Data, name: String?, for planned: PlannedBook) async throws -> PlanFile {

@@ -7,8 +7,10 @@ enum PlanInputs {
         let text = Input.text(
             "text", .tr("A table from Word or Excel"), maximumLength: 400_000, hint: .tr("Copy it with its head and paste it here.")
         ).optional
-        let file = Input.file("file", .tr("Or a file"), accept: ".xlsx,.xls,.ods,.csv,.txt,.html", hint: .tr("XLSX, XLS, ODS or CSV."))
-            .optional
+        let file = Input.file(
+            "file", .tr("Or a file"), accept: ".docx,.xlsx,.xls,.ods,.csv,.txt,.html",
+            hint: .tr("DOCX, XLSX, XLS, ODS or CSV.")
+        ).optional
     }
 
     struct Taking: Inputs {

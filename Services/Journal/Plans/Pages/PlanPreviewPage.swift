@@ -13,11 +13,18 @@ struct PlanPreviewPage: Page {
         let isChosen: Bool
     }
 
+    struct Comparison: Encodable, Sendable, Equatable {
+        let text: String
+        let differs: Bool
+    }
+
     static let template = "plans/preview"
     let title: String
     let section = "gradebook"
     let heading: String
     let summary: String
+    /// The hours that the file states, whole and by section, beside what was read; nil where it states none.
+    let totals: Comparison?
     let address: String
     let plan: UUID
     let shortage: String?
@@ -53,6 +60,7 @@ extension PlanPreviewPage {
         title = visit.tr("Preview of the plan")
         heading = planned.title
         summary = visit.tr("Lessons in the plan: %@. In the timetable of the year: %@.", read.count, course.lessons.count)
+        totals = file.flatMap { Self.comparison(of: $0, visit) }
         address = planned.previewAddress(id)
         plan = id
         (shortage, note) = PlanPage.fit(of: course, in: planned.book, year, visit)
@@ -81,5 +89,25 @@ extension PlanPreviewPage {
         columns = file?.beginning.isEmpty == false ? planned.columnsAddress(id) : nil
         account = (file?.account ?? stored?.account).map { AccountView($0, visit) }
         lines = PlanRows(read, course, held: [], current: 0, visit) { _ in nil }
+    }
+
+    private static func comparison(of file: PlanFile, _ visit: Visit) -> Comparison? {
+        let totals: PlanTotals = file.totals
+        let count: Int = file.lines.count
+        var sentences: [String] = []
+        if let whole = totals.whole {
+            sentences.append(
+                whole == count
+                    ? visit.tr("The file's total, %@ h, agrees with what was read.", whole)
+                    : visit.tr("The file's total is %@ h, but the lessons that were read come to %@.", whole, count))
+        }
+        if totals.parts > 0 {
+            sentences.append(
+                totals.differing == 0
+                    ? visit.tr("The hours that sections state agree with their lessons.")
+                    : visit.tr("Sections whose hours differ from their lessons: %@ of %@.", totals.differing, totals.parts))
+        }
+        let differs: Bool = totals.differing > 0 || (totals.whole ?? count) != count
+        return sentences.isEmpty ? nil : Comparison(text: sentences.joined(separator: " "), differs: differs)
     }
 }
