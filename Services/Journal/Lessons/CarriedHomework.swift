@@ -55,7 +55,8 @@ struct CarriedHomework: Sendable {
                 select person_id, place_id, from_on, until_on from \(Directory.placesOfLearning) p
                 where person_id = any(\(pupils)) and school_id = \(timetable.school)
                     and (until_on is null or until_on >= \(turn - reach))),
-            held as (select id, class_id, group_id, day, number, subject, homework, due_on from lesson where \(isTheirs)),
+            held as (
+                select id, class_id, group_id, day, number, subject, homework, due_on from lesson where \(isTheirs)),
             given as (
                 select *, false as is_extra, true as is_for_all from held where due_on >= \(turn)
                 union all
@@ -79,13 +80,15 @@ struct CarriedHomework: Sendable {
                 ) as pupils,
                 array(
                     select d.person_id from homework_done d
-                    where d.person_id = any(\(pupils)) and d.lesson_id = given.id and d.homework = given.homework) as done
+                    where d.person_id = any(\(pupils)) and d.lesson_id = given.id
+                        and d.homework = given.homework) as done
             from given where homework is not null order by day, number, is_extra, id
             """
         ) { row in
             try CarriedHomework(
                 id: row["id"], isExtra: row["is_extra"],
-                lesson: LessonKey(classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"]),
+                lesson: LessonKey(
+                    classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"]),
                 subject: row["subject"], text: row["homework"], due: row["due_on"], isForAll: row["is_for_all"],
                 pupils: Set(row["pupils", as: [UUID].self]), done: Set(row["done", as: [UUID].self]))
         }.filter { !$0.pupils.isEmpty }
@@ -101,7 +104,7 @@ struct CarriedHomework: Sendable {
         return next.map { $0.day < turn } ?? false
     }
 
-    /// Returns a sentence for each task that the pupils bring to a lesson: the first of its subject from the due day on.
+    /// Returns a sentence for each task that the pupils bring to a lesson, its subject's first from the due day on.
     static func notices(
         for key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> [String] {

@@ -90,6 +90,7 @@ struct LessonMaterial: Sendable {
         comingGroups = try published.groupsAfterTurn(of: children, in: tx)
         let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
         let isComing: SQL = "not ended and \(isDue)"
+        let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', '[]'"
         // A lesson's homework for a named day is a task like those beside it.
         tasks = try tx.records(
             """
@@ -103,7 +104,7 @@ struct LessonMaterial: Sendable {
             union all
             select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]' from lesson_record
             where \(isTheirs) and \(isDue) and homework is not null and day >= \(summer.july)
-            \(summer.named("lesson_id, person_id, subject, homework, due_on, true, '{}', '[]'", for: (day + 1)...(day + 14)))
+            \(summer.named(carried, for: (day + 1)...(day + 14)))
             order by id
             """
         ) { row in

@@ -108,7 +108,8 @@ import Testing
                 ;ИТОГО:;4
                 """, merges: ["A1:A2", "B1:B2", "D1:E1", "A4:F4", "A5:F5", "B7:B8", "C7:C8", "F7:F8"]))
         #expect(shown(plan) == Self.expected)
-        #expect(plan.account.guesses == [])
+        #expect(
+            plan.account.guesses.map(\.description) == ["Where the hours are empty, one lesson is taken. Rows: 10."])
     }
 
     @Test("KT-5: the table of a federal programme is an import like any other") func federal() throws {
@@ -136,7 +137,9 @@ import Testing
     @Test("what does not add up is said: hours that are no number, a jump, a total, a section without a sign") func doubts() throws {
         let plan = try pasted("№\tТема\tЧасы\n\tВведение\t2\n1\tДроби\t0,5\n4\tДоли\t1\n\tРезерв\t2\n\tВсего\t34")
         #expect(shown(plan) == ["Введение | Дроби", "Введение | Доли", "Введение | Резерв", "Введение | Резерв"])
-        for words in ["«Введение», has no number", "«0,5»", "number 4 where 2", "total of 34"] { #expect(says(plan, words), "\(words)") }
+        for words in ["«Введение», has no number", "«0,5»", "number 4 where 2", "says 34"] {
+            #expect(says(plan, words), "\(words)")
+        }
     }
 
     @Test("in Word's plain text a line of its own is a section or the end of a cell, and the preview says which") func lines() throws {

@@ -290,18 +290,16 @@ import Web
         }
     }
 
-    @Test("a workbook of topics without a head is asked about, and keeps its first row")
+    @Test("a workbook of topics without a head keeps its first row, and its total is compared")
     func headless() async throws {
         let school = School()
         try await school.story { client in
             let desk = try await biology(school, client)
-            let book = SampleBook("Техника безопасности\nКлетка\nТкани").xlsx
+            let book = SampleBook("Техника безопасности\nКлетка\nТкани\nВсего часов: 4").xlsx
             let sent = try await desk.browser.post(desk.address("/new"), [:], file: "file", named: "план.xlsx", book)
-            let question = try #require(sent.location)
-            let plan = String(try #require(question.firstMatch(of: /new\/([0-9a-f-]{36})\/columns/)).1)
-            #expect(try await desk.browser.get(question).body.contains("Техника безопасности"))
-            #expect(try await desk.browser.post(question, ["column-0": "homework"]).status == .unprocessableContent)
-            #expect(try await desk.browser.post(question, ["column-0": "topic"]).status == .seeOther)
+            let preview = try #require(sent.location)
+            let plan = String(preview.suffix(36))
+            #expect(try await desk.browser.get(preview).body.contains("4 ч, а прочитано уроков: 3"))
             #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther)
             let topics = try await school.database.rows("select topic from plan_line order by number", as: String.self)
             #expect(topics == ["Техника безопасности", "Клетка", "Ткани"])

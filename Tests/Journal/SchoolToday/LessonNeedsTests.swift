@@ -20,6 +20,28 @@ import Testing
         }
     }
 
+    @Test(
+        "A new school is proposed the coming year once the usual one is over",
+        arguments: [
+            ("2027-05-26", 2026), ("2027-05-27", 2027), ("2027-06-30", 2027), ("2027-08-15", 2027),
+            ("2027-12-01", 2027),
+        ])
+    func newSchool(day: String, year: Int) throws {
+        let today: Day = try #require(Day(day))
+        let empty: SchoolCalendar = SchoolCalendar(terms: [], unusual: [:])
+        let proposed: [SchoolCalendar.Term] = ComingYear(toEnterIn: empty, today: today).proposal(after: empty)
+        #expect(proposed.first?.starts.year == year)
+        #expect(ComingYear(toEnterIn: SchoolCalendar(terms: proposed, unusual: [:]), today: today).year == year)
+    }
+
+    @Test("In August a school is proposed its own terms again") func august() throws {
+        let today: Day = try #require(Day("2027-08-15"))
+        let own: SchoolCalendar.Term = .init(name: "1 триместр", starts: today - 348, ends: today - 260)
+        let calendar: SchoolCalendar = SchoolCalendar(terms: [own], unusual: [:])
+        let proposed: [SchoolCalendar.Term] = ComingYear(toEnterIn: calendar, today: today).proposal(after: calendar)
+        #expect(proposed.map(\.name) == ["1 триместр"] && proposed.first?.starts.iso == "2027-09-01")
+    }
+
     @Test("The Labour Code's days off lie within them, with the Mondays that stand for a weekend")
     func holidays() throws {
         let today: Day = try #require(Day("2026-12-01"))

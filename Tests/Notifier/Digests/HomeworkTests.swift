@@ -49,6 +49,45 @@ import Testing
         #expect(try await homework(of: school.masha) == [])
     }
 
+    @Test("YR-3: what a class was set in May for September goes with its pupils, and not to those who come into it")
+    func overTheSummer() async throws {
+        try await school.open()
+        let first: Day = try #require(Day("2030-09-02"))
+        let may: Day = first - 103
+        let other: UUID = .v7()
+        let places: [(pupil: UUID, before: UUID, after: UUID)] = [
+            (school.masha, school.schoolClass, other), (school.egor, other, school.schoolClass),
+        ]
+        try await school.database.transaction { [school] tx in
+            for (pupil, before, after) in places {
+                let known = try #require(try Directory.child(pupil, in: tx))
+                let moved = PupilChanged(
+                    personID: pupil, version: 100, schoolID: school.school, classID: after,
+                    accountNumber: known.accountNumber, pupilCode: known.pupilCode, since: first - 1,
+                    pastClasses: [PastClass(schoolID: school.school, classID: before, until: first - 2)], ended: false)
+                try Directory.apply([Told(moved)], in: tx)
+            }
+            try tx.execute(
+                """
+                insert into lesson_record (lesson_id, class_id, day, number, subject, homework, due_on, version) values
+                    (\(UUID.v7()), \(school.schoolClass), \(may), 1, 'Биология', 'Гербарий', \(first), 1),
+                    (\(UUID.v7()), \(school.schoolClass), \(may), 2, 'Литература', 'Список на лето', null, 1)
+                """)
+        }
+        let seen: [[String]] = try await school.database.read { [school] tx in
+            try [school.masha, school.egor].map { pupil -> [String] in
+                let child = try #require(try Directory.child(pupil, in: tx))
+                let evening = try LessonMaterial(of: [child], on: first - 1, in: tx)
+                let week = try WeekMaterial(
+                    of: [child], week: (first - 7)...(first - 1), sentOn: first - 1, to: [], in: tx)
+                let undated: String? = evening.homework(in: "Литература", of: child, isTaughtToday: false)
+                return evening.tasks(of: child, on: first).map(\.text) + [undated].compactMap(\.self)
+                    + week.records(of: child).compactMap(\.homework)
+            }
+        }
+        #expect(seen == [["Гербарий", "Список на лето", "Гербарий", "Список на лето"], []])
+    }
+
     @Test("JR-01: what everybody has to do and what is his alone reach a child's letter; no other child's does") func eachHisOwn()
         async throws
     {

@@ -60,7 +60,8 @@ package struct ClubsOfNewYear: Sendable {
             where school_id = \(school) and applied_on is not null and not ended order by year desc limit 1
             """
         ) { row in
-            try ClubsOfNewYear(change: row["id"], school: school, year: row["year"], day: row["applied_on"], coming: nil)
+            try ClubsOfNewYear(
+                change: row["id"], school: school, year: row["year"], day: row["applied_on"], coming: nil)
         }.first
         if let coming = try Directory.comingYear(at: school, in: tx), coming.changeID != applied?.change {
             return ClubsOfNewYear(

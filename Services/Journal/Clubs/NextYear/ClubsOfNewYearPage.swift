@@ -51,7 +51,9 @@ extension ClubsOfNewYearPage {
         address = ClubsOfNewYear.address(school)
         newYear = Routes.address("/journal/schools/{school}/new-year", school)
         waiting = open == 0 ? nil : visit.trn(open, "%d club waits for an answer.", "%d clubs wait for an answer.")
-        begins = step?.coming.map { visit.tr("Answers take effect with the change of year, on %@.", visit.format.date($0.day)) }
+        begins = step?.coming.map {
+            visit.tr("Answers take effect with the change of year, on %@.", visit.format.date($0.day))
+        }
         clubs = rows
         closed = over.isEmpty ? nil : visit.tr("Closed with the change of year: %@.", over.joined(separator: ", "))
     }

@@ -35,7 +35,9 @@ struct ClubsOfNewYearRoutes: Sendable {
         book.page("/journal/schools/{school}/new-year/clubs", .changeYear, about: school, inputs: Input.saved) {
             try await ClubsOfNewYearPage(for: $0, database)
         }
-        book.post("/journal/schools/{school}/new-year/clubs", .changeYear, about: school) { try await forms.keepAll($0) }
+        book.post("/journal/schools/{school}/new-year/clubs", .changeYear, about: school) {
+            try await forms.keepAll($0)
+        }
         book.page("/journal/groups/{group}/next-year", .changeYear, about: group) {
             try await ClubOfNewYearPage(for: $0, database)
         }
@@ -47,7 +49,8 @@ struct ClubsOfNewYearRoutes: Sendable {
 
     /// Stores answers under the lock of groups, and carries them out if the change is applied already.
     private func change(
-        _ school: UUID, _ visit: Visit, _ body: @escaping @Sendable (ClubsOfNewYear, borrowing Transaction) throws -> Void
+        _ school: UUID, _ visit: Visit,
+        _ body: @escaping @Sendable (ClubsOfNewYear, borrowing Transaction) throws -> Void
     ) async throws -> Answer {
         try await database.transaction { [outbox] tx in
             try StudyGroups.lock(school, in: tx)
@@ -75,7 +78,8 @@ struct ClubsOfNewYearRoutes: Sendable {
         let id: UUID = try visit.uuid("group")
         let inputs: Fields = Self.inputs
         let reader: FormReader = try await visit.formReader()
-        let (closes, teacher, listed, pupils) = try reader.read(inputs.closes, inputs.teacher, inputs.listed, inputs.pupils)
+        let (closes, teacher, listed, pupils) = try reader.read(
+            inputs.closes, inputs.teacher, inputs.listed, inputs.pupils)
         let school: UUID = try await database.read { try ClubOfNewYearPage.group(id, in: $0).school }
         return try await change(school, visit) { step, tx in
             guard let club = try step.clubs(in: tx).first(where: { $0.id == id }), club.answer?.isCarriedOut != true

@@ -97,7 +97,9 @@ struct DueHomework: Sendable {
                 return groups.own(slots, of: pupil, in: schoolClass, on: day, by: timetable).first
                     .map { Place(number: $0.number, group: $0.part?.id) }
             }
-            guard let turn, let day = one.due ?? (turn...to).first(where: { hisLesson(on: $0) != nil }) else { continue }
+            guard let turn, let day = one.due ?? (turn...to).first(where: { hisLesson(on: $0) != nil }) else {
+                continue
+            }
             let task = Task(
                 subject: one.subject, text: one.text, given: one.lesson.day, lesson: one.isExtra ? nil : one.id,
                 isDone: one.done.contains(pupil), files: (files[one.id] ?? []).compactMap { link?(one.id, $0) },

@@ -66,8 +66,11 @@ extension PlanColumns {
         }
         let wordy: [Int] = all.filter { column in wide.contains { isWords($0[column]) } }
         guard wordy.count == 1, let topic = wordy.first else { return nil }
-        let number: Int? = all.first { column in column < topic && wide.allSatisfy { PlanWords.numbers($0[column]) != nil } }
-        let hours: Int? = all.first { column in column > topic && wide.allSatisfy { PlanWords.hours($0[column]) != nil } }
+        let number: Int? = all.first { column in
+            column < topic && wide.allSatisfy { PlanWords.numbers($0[column]) != nil }
+        }
+        let hours: Int? = all.first { column in column > topic && wide.allSatisfy { PlanWords.hours($0[column]) != nil }
+        }
         guard number != nil || hours != nil else { return nil }
         self.init(
             titles: all.map { _ in "" },
@@ -102,7 +105,8 @@ extension PlanColumns {
         }
         // Of several columns of hours «Всего» is the one, or that of the school's own programme.
         let ofHours: [Int] = roles.indices.filter { roles[$0] == .hours }
-        if let all = ofHours.first(where: { titles[$0].foldedWords.contains { $0 == "всего" || $0.hasPrefix("рабоч") } }) {
+        if let all = ofHours.first(where: { titles[$0].foldedWords.contains { $0 == "всего" || $0.hasPrefix("рабоч") } }
+        ) {
             for other in roles.indices where roles[other] == .hours && other != all { roles[other] = nil }
         }
         for index in roles.indices where roles[index] != .number && roles[index] != .date && roles[..<index].contains(roles[index]) {

@@ -112,7 +112,9 @@ extension PlanFile {
         let filled: Set<Int> = Set(rows.flatMap { row in row.cells.indices.filter { !row[$0].isEmpty } })
         if filled.count == 1, let column = filled.first {
             account.guess(Sentence("There is no head: each line is taken as the topic of one lesson."))
-            let topics: [Sheet.Row] = rows.map { Sheet.Row(number: $0.number, cells: [$0[column]], isHidden: $0.isHidden) }
+            let topics: [Sheet.Row] = rows.map {
+                Sheet.Row(number: $0.number, cells: [$0[column]], isHidden: $0.isHidden)
+            }
             return (Sheet(name: "", rows: topics, damage: sheet.damage), "", .bare)
         }
         guard let columns = PlanColumns(ofHeadless: rows), let topic = columns[.topic] else { throw Self.noHead }

@@ -12,7 +12,8 @@ enum PlanSheets {
         let ofPeriods: [Int] = plans.filter { PlanWords.namesPeriod(sheets[$0].name) }
         let ofGrade: Int? = plans.first { index in
             let name: String = sheets[index].name.folded
-            return !name.hasPrefix("лист") && !name.hasPrefix("sheet") && name.split { !$0.isNumber }.contains("\(grade)")
+            return !name.hasPrefix("лист") && !name.hasPrefix("sheet")
+                && name.split { !$0.isNumber }.contains("\(grade)")
         }
         return (ofPeriods.count > 1 ? ofPeriods : [ofGrade ?? plans.first].compactMap(\.self)).map { ($0, nil) }
     }

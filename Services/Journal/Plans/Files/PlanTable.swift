@@ -22,6 +22,8 @@ struct PlanTable {
     private var open = 0
     /// Sample values of the columns that are not read, by column index.
     private var unread: [Int: [String]] = [:]
+    /// The last of the rows whose hours the open section's topic sums up.
+    private var lastSummed: Int?
     /// The rows whose empty hours were taken as one lesson.
     private var withoutHours: [String] = []
 
@@ -54,6 +56,7 @@ struct PlanTable {
         let rows: [Sheet.Row] = try PlanFile.bounded(sheet.rows)
         let merges: [Int: [Sheet.Merge]] = sheet.mergesByRow
         self.name = name
+        lastSummed = nil
         columns = given ?? columns
         // The last row that a merged title of the head covers.
         var headEnd: Int = -1
@@ -145,7 +148,12 @@ struct PlanTable {
         if let label, number == nil, isHolidays(row, label: label, before: following) {
             return skip(row, Sentence("Lessons get their days from the timetable."))
         }
-        if let label,
+        let isSummed: Bool = lastSummed.map { row.number <= $0 } ?? false
+        if lastSummed != nil, !isSummed {
+            lastSummed = nil
+            try endSections(keepingOuter: sections.outer != nil)
+        }
+        if let label, !isSummed,
             isSection(row, label: label, number: number, merges: merges, next: following.first)
                 || label == columns[.topic] && takeAsSum(row, number: number, of: following)
         {
@@ -179,18 +187,24 @@ struct PlanTable {
     /// Whether a topic's hours are those of the rows under it, which is then said.
     ///
     /// The rows must look subordinate, unless the file's total has shown that it is written so.
-    private mutating func takeAsSum(_ row: Sheet.Row, number: PlanWords.Numbers?, of following: ArraySlice<Sheet.Row>) -> Bool {
+    private mutating func takeAsSum(_ row: Sheet.Row, number: PlanWords.Numbers?, of following: ArraySlice<Sheet.Row>)
+        -> Bool
+    {
         guard let hours = PlanWords.hours(cell(.hours, of: row)), hours > 1 else { return false }
         let isHeading: Bool = PlanWords.looksLikeSection(cell(.topic, of: row))
         var below: [Int] = []
+        var last: Int = row.number
         for next in following.lazy.filter({ !$0.isEmpty }).prefix(hours + 1) {
             let topic: String = cell(.topic, of: next)
-            guard !topic.isEmpty, !PlanWords.isTotal(topic), !PlanWords.looksLikeSection(topic), side(next) == nil else { break }
+            guard !topic.isEmpty, !PlanWords.isTotal(topic), !PlanWords.looksLikeSection(topic), side(next) == nil
+            else { break }
             let isSubordinate: Bool = isHeading || number != nil && numbers(of: next) == nil
             guard isSubordinate || file.hasUnmarkedSums && below.reduce(0, +) < hours else { break }
             below.append(PlanWords.hours(cell(.hours, of: next)) ?? 1)
+            last = next.number
         }
         guard below.count > 1, below.reduce(0, +) == hours else { return false }
+        lastSummed = last
         file.account.guess(
             Sentence("Row %@ is taken as a section: its hours are those of the rows under it.", place(row)))
         return true
@@ -236,8 +250,12 @@ struct PlanTable {
         let isWide = merges.contains { merge in
             merge.columns.contains(topic) && merge.columns.count(where: { columns.roles.dropFirst($0).first.flatMap(\.self) != nil }) > 1
         }
-        if isWide || PlanWords.namesSection(text) && !hasTask && (hours != 1 || next.flatMap(numbers) != nil) { return true }
-        let sharesNumber = merges.contains { $0.rows.lowerBound < row.number && $0.columns.lowerBound == columns[.number] }
+        if isWide || PlanWords.namesSection(text) && !hasTask && (hours != 1 || next.flatMap(numbers) != nil) {
+            return true
+        }
+        let sharesNumber = merges.contains {
+            $0.rows.lowerBound < row.number && $0.columns.lowerBound == columns[.number]
+        }
         guard !hasTask, !sharesNumber, hours != 1, let next, !text.folded.hasPrefix("резерв") else { return false }
         let lacksHours = hours == nil && PlanWords.hours(cell(.hours, of: next)) != nil
         guard numbers(of: next) != nil || lacksHours && PlanWords.looksLikeSection(text) else { return false }
@@ -264,7 +282,8 @@ struct PlanTable {
         let own: Int? = PlanWords.hours(cell(.hours, of: row))
         let beside: Int? = row.cells.dropFirst(label + 1).lazy.compactMap(PlanWords.hours).first
         let mayBeTopic: Bool = own != nil && (label == columns[.section] || !PlanWords.namesSection(text))
-        try begin(section: text, in: row, hours: own ?? beside, mayBeTopic: mayBeTopic, mayNest: label != columns[.section])
+        try begin(
+            section: text, in: row, hours: own ?? beside, mayBeTopic: mayBeTopic, mayNest: label != columns[.section])
     }
 
     /// - Parameter hours: the section's hours, if a cell beside its name states them.
@@ -300,12 +319,16 @@ struct PlanTable {
 
     private mutating func compare(_ heading: PlanSections.Heading) {
         let count: Int = file.lines.count - heading.began
-        guard count > 0 else { return skip(heading.row, Sentence("It is taken as a section, and no lesson stands below it.")) }
+        guard count > 0 else {
+            return skip(heading.row, Sentence("It is taken as a section, and no lesson stands below it."))
+        }
         guard let hours = heading.hours else { return }
         file.totals.notePart(agrees: hours == count)
         guard hours != count else { return }
         file.account.guess(
-            Sentence("The section in row %@ names %@ h, but its lessons come to %@.", place(heading.row), "\(hours)", "\(count)"))
+            Sentence(
+                "The section in row %@ names %@ h, but its lessons come to %@.", place(heading.row), "\(hours)",
+                "\(count)"))
     }
 
     private mutating func total(_ row: Sheet.Row, label: Int) throws(FileRefused) {
@@ -315,11 +338,14 @@ struct PlanTable {
         // Another column of hours may stand first; but in a pasted row the cells may have slipped.
         let agrees: Bool = PlanWords.hours(cell(.hours, of: row)) == count
         let stated: Int? = PlanWords.countsWorks(row[label]) ? nil : named.map { agrees ? count : $0 }
-        let parts: [Int] = [sections.inner?.began, partBegan, sections.outer?.began].compactMap { $0.map { count - $0 } }
+        let parts: [Int] = [sections.inner?.began, partBegan, sections.outer?.began].compactMap {
+            $0.map { count - $0 }
+        }
         let isOfPart: Bool = PlanWords.namesPart(row[label]) || stated != count && parts.contains { $0 == stated }
         let read: [Int] = isOfPart ? parts + [count] : [count]
         file.account.skipTotal(
-            row: row.number, of: name, cells: row.cells, stated: stated.map { Decimal($0) }, read: read.map { Decimal($0) })
+            row: row.number, of: name, cells: row.cells, stated: stated.map { Decimal($0) },
+            read: read.map { Decimal($0) })
         guard let stated else { return }
         if isOfPart { file.totals.notePart(agrees: read.contains(stated)) } else { file.totals.whole = stated }
         partBegan = count
@@ -352,7 +378,9 @@ struct PlanTable {
         guard count > 0 else { return skip(row, Sentence("It has no hours.")) }
         guard file.lines.count + count <= LessonPlan.longest else { throw PlanFile.tooLong }
         check(number, count: count, row)
-        if columns[.hours] != nil, cell(.hours, of: row).isEmpty, count == 1, row.cells.count(where: { !$0.isEmpty }) > 1 {
+        if columns[.hours] != nil, cell(.hours, of: row).isEmpty, count == 1,
+            row.cells.count(where: { !$0.isEmpty }) > 1
+        {
             withoutHours.append(place(row))
         }
         // A total above this lesson was not the plan's.

@@ -92,7 +92,8 @@ enum PlanWords {
             let first = text.firstMatch(of: /[ (–—-](\d{1,3}) ?(?:часов|часа|час|ч)(?![а-яё])\.?/),
             var hours = Int(first.output.1)
         else { return nil }
-        let title: String = String(text[..<first.range.lowerBound].reversed().drop { " (-–—,.:".contains($0) }.reversed())
+        let title: String = String(
+            text[..<first.range.lowerBound].reversed().drop { " (-–—,.:".contains($0) }.reversed())
         let rest: Substring = text[first.range.upperBound...].drop { " ,;:".contains($0) }
         guard !title.isEmpty else { return nil }
         guard rest.hasPrefix("+") else {
@@ -101,7 +102,9 @@ enum PlanWords {
         for part in rest.split(separator: "+") {
             let figure: Substring = part.drop(while: \.isWhitespace)
             let digits: Substring = figure.prefix(while: \.isNumber)
-            guard digits.count <= 2, let more = Int(digits), figure.count <= 16, !figure.contains("мин") else { return nil }
+            guard digits.count <= 2, let more = Int(digits), figure.count <= 16, !figure.contains("мин") else {
+                return nil
+            }
             hours += more
         }
         return (title, hours)
@@ -160,7 +163,8 @@ enum PlanWords {
     /// Whether a total counts works and not lessons: «Всего контрольных работ».
     static func countsWorks(_ label: String) -> Bool {
         let words: [String] = label.foldedWords
-        return words.prefix(3).contains(where: worksCounted.contains) && !words.prefix(3).contains { $0.hasPrefix("час") }
+        return words.prefix(3).contains(where: worksCounted.contains)
+            && !words.prefix(3).contains { $0.hasPrefix("час") }
     }
 
     /// Whether a total is that of a section or a term: «Итого по разделу», «Всего за 1 четверть».

@@ -105,7 +105,8 @@ extension PlanPreviewPage {
             sentences.append(
                 totals.differing == 0
                     ? visit.tr("The hours that sections state agree with their lessons.")
-                    : visit.tr("Sections whose hours differ from their lessons: %@ of %@.", totals.differing, totals.parts))
+                    : visit.tr(
+                        "Sections whose hours differ from their lessons: %@ of %@.", totals.differing, totals.parts))
         }
         let differs: Bool = totals.differing > 0 || (totals.whole ?? count) != count
         return sentences.isEmpty ? nil : Comparison(text: sentences.joined(separator: " "), differs: differs)

@@ -1,0 +1,118 @@
+import Foundation
+import Support
+import Tables
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+@Suite("Rows of a plan that are no lessons") struct PlanShapeTests {
+    private func read(_ text: String) throws -> PlanFile { try PlanFile(Data(text.utf8), name: "план.csv", grade: 7) }
+
+    private func word(_ body: String) throws -> PlanFile {
+        try PlanFile(SampleBook.docx(body), name: "план.docx", grade: 7)
+    }
+
+    private func table(_ text: String) -> String { SampleBook.wordTable(SampleBook(text).sheets[0].rows) }
+
+    private func topics(_ plan: PlanFile) -> [String] { plan.lines.map(\.topic) }
+
+    private func says(_ plan: PlanFile, _ words: String) -> Bool { plan.account.lines.contains { $0.contains(words) } }
+
+    @Test(
+        "a total in any wording is compared, and numbers of columns, counts of works and signatures are named",
+        arguments: ["Итого", "Всего часов", "Всего уроков", "Всего за год", "Общее количество часов по программе"])
+    func totals(_ label: String) throws {
+        let plan: PlanFile = try read(
+            """
+            №;Тема урока;;Кол-во часов
+            1;2;;3
+            1;Дроби;;2
+            2;Углы;;1
+            ;\(label);;3
+            ;Контрольных работ;;1
+            ;Учитель ________ Громова А.И.;;
+            """)
+        #expect(topics(plan) == ["Дроби", "Дроби", "Углы"])
+        #expect(plan.totals.whole == 3 && plan.account.guesses == [])
+        #expect(says(plan, "counts the columns") && says(plan, "signature") && says(plan, "Контрольных работ"))
+    }
+
+    @Test(
+        "a section's hours may be a sum",
+        arguments: ["Наречие 2ч +1К", "Наречие (2 ч + 1 Р.р)", "Наречие (3 ч, из них 1 к/р)"])
+    func composedHours(_ heading: String) throws {
+        let plan: PlanFile = try read("Тема;Количество часов\n\(heading);\nЗначение;2\nДиктант;1")
+        #expect(plan.lines.map(\.section) == ["Наречие", "Наречие", "Наречие"])
+        #expect(plan.totals.parts == 1 && plan.totals.differing == 0)
+    }
+
+    @Test("a «Раздел» of several «Темы» is compared with all of them") func twoLevels() throws {
+        let plan: PlanFile = try read(
+            """
+            №;Тема урока
+            "Раздел 1. Числа (3 ч).
+            Тема 1. Дроби (2 ч)";
+            1;Доли
+            2;Сравнение
+            Тема 2. Проценты (1 ч);
+            3;Задачи
+            Раздел П. Фигуры (2 ч);
+            4;Углы
+            """)
+        #expect(
+            plan.lines[2].section == "Раздел 1. Числа. Тема 2. Проценты" && plan.lines[3].section == "Раздел П. Фигуры")
+        #expect(plan.totals.parts == 4 && plan.totals.differing == 1 && plan.account.unused == [])
+    }
+
+    @Test("a topic whose hours are those of the rows under it is their section") func sums() throws {
+        let marked: PlanFile = try read("№;Тема;Часов\n1;Дроби;3\n;Доли;1\n;Сравнение;2\n2;Углы;1")
+        let byTotal: PlanFile = try read("Тема;Часов\nДроби;3\nДоли;1\nСравнение;2\nУглы;1\nИтого;4")
+        for plan in [marked, byTotal] {
+            #expect(topics(plan) == ["Доли", "Сравнение", "Сравнение", "Углы"] && says(plan, "rows under it"))
+            #expect(plan.lines.map(\.section) == ["Дроби", "Дроби", "Дроби", nil] && plan.totals.differing == 0)
+        }
+        #expect(try read("Тема;Часов\nДроби;2\nДоли;1\nУглы;1\nИтого;4").lines.count == 4)
+    }
+
+    @Test("hours that are merged over several topics are shared by them") func mergedHours() throws {
+        let book: SampleBook = SampleBook("Тема;Часов\nДроби;2\nДоли\nУглы;1", merges: ["B2:B3"])
+        #expect(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)) == ["Дроби", "Доли", "Углы"])
+    }
+
+    @Test("what we fill in is said: a lesson for empty hours, a section's name for its topic") func filled() throws {
+        let plan: PlanFile = try read("№;Раздел;Тема;Часов\n1;Введение;;1\n2;Числа;Дроби;\n;Итого;;2")
+        #expect(topics(plan) == ["Введение", "Дроби"] && plan.totals.whole == 2)
+        #expect(says(plan, "its name is taken") && says(plan, "one lesson is taken. Rows: 3."))
+    }
+
+    @Test("of two columns of hours the school's own is read") func ownHours() throws {
+        let plan: PlanFile = try read(
+            "Тема;Часов в примерной программе;Часов в рабочей программе\nДроби;1;2\nВсего;1;2")
+        #expect(plan.lines.count == 2 && plan.totals.whole == 2)
+    }
+
+    @Test("topics need no head, with or without their numbers and hours") func headless() throws {
+        let column: PlanFile = try PlanFile(SampleBook(";Дроби\n;Углы").xlsx, name: "план.xlsx", grade: 7)
+        #expect(topics(column) == ["Дроби", "Углы"] && says(column, "no head"))
+        let wide: PlanFile = try read("1;Дроби, доли;2\n2;Углы;1\n;Итого;3")
+        #expect(topics(wide) == ["Дроби, доли", "Дроби, доли", "Углы"] && says(wide, "Column C is taken as the hours"))
+    }
+
+    @Test("of a Word document the table of lessons is read, over its pages, and not the table of sections")
+    func tables() throws {
+        let plan: PlanFile = try word(
+            table("Наименование разделов и тем;Часов\nЧисла;3\nФигуры;1")
+                + SampleBook.wordParagraph("Поурочное планирование")
+                + table("№;Тема урока;Часов\n1;Дроби;2\n2;Доли;1") + table("3;Углы;1\n;Всего часов;4"))
+        #expect(topics(plan) == ["Дроби", "Дроби", "Доли", "Углы"] && plan.totals.whole == 4 && says(plan, "Фигуры"))
+    }
+
+    @Test("of a document for several grades the grade's table is read") func grades() throws {
+        let plan: PlanFile = try word(
+            SampleBook.wordParagraph("6 класс") + table("№;Тема урока\n1;Дроби\n2;Доли")
+                + SampleBook.wordParagraph("7 класс")
+                + table("№;Тема урока\n1;Степени"))
+        #expect(topics(plan) == ["Степени"])
+    }
+}
