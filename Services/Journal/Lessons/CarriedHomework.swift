@@ -29,13 +29,8 @@ struct CarriedHomework: Sendable {
     private static let lastDays: Int = 21
 
     /// Returns the day of the change of year, applied or scheduled, over which homework may be due within `days`.
-    static func turn(
-        before days: ClosedRange<Day>, _ timetable: SchoolTimetable, in tx: borrowing Transaction
-    ) throws -> Day? {
-        let calendar: SchoolCalendar = timetable.calendar
-        let scheduled: Day? =
-            calendar.awaitedTurns.isEmpty ? nil : try Directory.comingYear(at: timetable.school, in: tx)?.day
-        let turns: [Day] = Array(calendar.turns.values) + [scheduled].compactMap(\.self)
+    static func turn(before days: ClosedRange<Day>, _ calendar: SchoolCalendar) -> Day? {
+        let turns: [Day] = Array(calendar.turns.values) + [calendar.scheduledTurn?.day].compactMap(\.self)
         return turns.filter { $0 <= days.upperBound && days.lowerBound <= $0 + reach }.max()
     }
 
@@ -109,7 +104,7 @@ struct CarriedHomework: Sendable {
         for key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> [String] {
         let timetable: SchoolTimetable = try learners.timetable(in: tx)
-        guard let turn = try turn(before: key.day...key.day, timetable, in: tx) else { return [] }
+        guard let turn = turn(before: key.day...key.day, timetable.calendar) else { return [] }
         let before: LessonKey? = timetable.step(from: key, by: -1) { slot in
             slot.subject == subject && (slot.part == nil || key.groupID == nil || slot.part?.id == key.groupID)
         }

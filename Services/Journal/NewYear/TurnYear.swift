@@ -79,8 +79,8 @@ struct TurnYear {
         try ClosedYears.reopen(closedBy: change.id, school: change.school, in: tx)
         try tx.execute("delete from new_class where change_id = \(change.id)")
         let clubs: Set<UUID> = try TurnClubs.takeBack(change.id, in: tx)
-        return try clubs.union(restoreTeachers(in: tx)).union(restoreMembers(leftOn: day, in: tx)).union(
-            endFoundedGroups(in: tx))
+        return try clubs.union(restoreTeachers(in: tx)).union(restoreMembers(leftOn: day, in: tx))
+            .union(endFoundedGroups(in: tx))
     }
 
     private var isOfSchool: SQL { "group_id = any(array(select id from study_group where school_id = \(change.school)))" }

@@ -81,7 +81,7 @@ struct DueHomework: Sendable {
             }
         }
         let (held, tasks) = try read(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
-        let turn = try CarriedHomework.turn(before: from...to, timetable, in: transaction)
+        let turn = CarriedHomework.turn(before: from...to, timetable.calendar)
         let carried = try turn.map { try CarriedHomework.of([pupil], over: $0, timetable, in: transaction) } ?? []
         let withFiles: [UUID] = tasks.map(\.id) + carried.filter(\.isExtra).map(\.id)
         let files = link == nil ? [:] : try AttachedFile.on(withFiles, in: transaction)
@@ -112,10 +112,7 @@ struct DueHomework: Sendable {
             var tasks = placing(given(in: held, for: span) + near, of: pupil, in: schoolClass, timetable, groups)
             // What the class was given before the change of year was given to other pupils.
             for (day, due) in tasks {
-                tasks[day] = due.filter { one in
-                    !timetable.calendar.hasTurned(after: one.task.given, by: day)
-                        && turn.map { one.task.given < $0 && $0 <= day } != true
-                }
+                tasks[day] = due.filter { !timetable.calendar.hasTurned(after: $0.task.given, by: day) }
             }
             return DueHomework(tasks: brought.merging(tasks, uniquingKeysWith: +))
         }
