@@ -82,6 +82,7 @@ import Web
         .of(MealCategoryChanged.self) { try MealCategory.told(after: $1, limit: $2, in: $0) },
         .of(MealEntitlementChanged.self) { try MealEntitlement.told(after: $1, limit: $2, in: $0) },
         .of(CompensationChanged.self) { try CompensationDue.told(after: $1, limit: $2, in: $0) },
+        .of(NewYearMealsChanged.self) { try PublishNewYearMeals.told(after: $1, limit: $2, in: $0) },
         .of(BansChanged.self) { tx, after, limit in try ChangeBans.published(after: after, limit: limit, in: tx) },
     ]
 
@@ -98,6 +99,7 @@ import Web
             ChargeFreedMeals(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             WarnOfEndingDocuments(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SweepMealDocuments(parts),
+            PublishNewYearMeals(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CompareSales(database: parts.database, outbox: parts.outbox, zone: parts.zone, logger: parts.logger),
             RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             DeleteOldLists(parts.database, logger: parts.logger),

@@ -151,7 +151,7 @@ extension World {
             }
             return { _ in
                 [
-                    "till": till,
+                    "till": till, "class": world.ownClass,
                     "product": product, "ban": ban.id(of: world.child), "diet": diet, "sale": sale, "list": list, "complaint": complaint,
                     "category": category.id, "document": document.id, "school": world.school,
                 ]

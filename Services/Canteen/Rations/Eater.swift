@@ -33,6 +33,7 @@ extension Eater {
     /// Returns each child's `Eater` on a day, by child id.
     ///
     /// - Parameter classOf: each child's class on that day; a child missing from it counts in today's class.
+    ///   From the day of a scheduled change of year on, every child counts in his coming class.
     static func of(
         _ children: [ChildRecord], classes classOf: [UUID: ClassRecord] = [:], on day: Day, in transaction: borrowing Transaction
     ) throws -> [UUID: Eater] {
@@ -43,11 +44,14 @@ extension Eater {
             child.isStaff ? 11 : (classOf[child.id]?.name ?? child.className)?.grade
         }
         let grades = Dictionary(children.map { ($0.id, grade($0)) }, uniquingKeysWith: { $1 })
-        let eaters = try transaction.records(
+        let rows: [Stored] = try transaction.records(
             """
             select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,
-                home.ration as class_ration, home.shift, held.rations as category_rations, held.meals as covered
+                home.ration as class_ration, home.shift, held.rations as category_rations, held.meals as covered,
+                coming.class_id as coming_class_id, coming.school_id as coming_school_id
             from unnest(\(children.map(\.id)), \(children.map(classID))) as child (id, class_id)
+            left join \(Directory.comingPlaces) coming on coming.person_id = child.id and coming.day <= \(day)
+                and coming.school_id = any(\(Set(children.map(\.schoolID)).sorted())) and coming.class_id is not null
             left join child_ration own on own.person_id = child.id
             left join class_ration home on home.class_id = child.class_id
             left join (
@@ -62,16 +66,51 @@ extension Eater {
                 where e.person_id = any(\(children.map(\.id))) and e.kind <> 'home' and \(day) between e.from_on and e.until_on
                 group by e.person_id
             ) held on held.person_id = child.id
-            """
-        ) { row in
-            let child: UUID = try row["id"]
-            let own: [String?] = try [row["own_ration"]]
-            let others: [String?] = try [row["subsidy_ration"], row["class_ration"]]
-            let rations = try own.compactMap(\.self) + (row["category_rations", as: [String]?.self] ?? []) + others.compactMap(\.self)
-            let covered = try Set((row["covered", as: [String]?.self] ?? []).compactMap(MealKind.init))
-            return (child, try Eater(rations: rations, shift: row["shift"], grade: grades[child] ?? nil, covered: covered))
+            """, as: Stored.self)
+        var coming: [UUID: ComingRations] = [:]
+        for school in Set(rows.compactMap(\.comingSchool)) {
+            coming[school] = try ComingRations(at: school, in: transaction)
         }
-        return Dictionary(eaters, uniquingKeysWith: { $1 })
+        let present: [UUID: Int?] = Dictionary(children.map { ($0.id, $0.className?.grade) }) { $1 }
+        var eaters: [UUID: Eater] = [:]
+        for var row in rows {
+            var grade: Int? = grades[row.child] ?? nil
+            if let schoolClass = row.comingClass, let rations = row.comingSchool.flatMap({ coming[$0] }) {
+                grade = rations.grades[schoolClass] ?? grade
+                row.ofClass = rations.ofClasses[schoolClass]?.ration
+                row.shift = rations.ofClasses[schoolClass]?.shift
+                if ComingRations.isOutgrown(row.own ?? "", from: present[row.child] ?? nil, to: grade) { row.own = nil }
+            }
+            let others: [String] = [row.ofSubsidy, row.ofClass].compactMap(\.self)
+            eaters[row.child] = Eater(
+                rations: [row.own].compactMap(\.self) + row.ofCategories + others, shift: row.shift, grade: grade,
+                covered: row.covered)
+        }
+        return eaters
+    }
+
+    private struct Stored: Record {
+        let child: UUID
+        var own: String?
+        let ofCategories: [String]
+        let ofSubsidy: String?
+        var ofClass: String?
+        var shift: String?
+        let covered: Set<MealKind>
+        let comingClass: UUID?
+        let comingSchool: UUID?
+
+        init(row: DatabaseRow) throws {
+            child = try row["id"]
+            own = try row["own_ration"]
+            ofCategories = try row["category_rations", as: [String]?.self] ?? []
+            ofSubsidy = try row["subsidy_ration"]
+            ofClass = try row["class_ration"]
+            shift = try row["shift"]
+            covered = try Set((row["covered", as: [String]?.self] ?? []).compactMap(MealKind.init))
+            comingClass = try row["coming_class_id"]
+            comingSchool = try row["coming_school_id"]
+        }
     }
 
     static func of(_ child: ChildRecord, on day: Day, in transaction: borrowing Transaction) throws -> Eater {

@@ -22,6 +22,8 @@ struct ClassMealsForm {
 
     static let inputs = Fields()
     let database: Database
+    /// Whether it is the form of a coming class, which takes no day before the change of year.
+    var isComing: Bool = false
 
     /// Saves a class's order; for a single day only the ticks that this user changed, so a colleague's changes stay.
     func order(_ visit: Visit) async throws -> Answer {
@@ -38,7 +40,12 @@ struct ClassMealsForm {
         let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
         try await database.transaction { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            let places = try Places(of: record, on: day, in: tx)
+            let ahead: RequestAhead? = try RequestAhead(at: record.schoolID, for: visit, in: tx)
+                .flatMap { day >= $0.firstDay ? $0 : nil }
+            guard ahead?.opens(schoolClass) ?? !isComing else {
+                throw FieldErrors(["form": visit.tr("On this day the class has other pupils than yours.")])
+            }
+            let places = try Places(of: record, on: day, coming: ahead?.coming, in: tx)
             let choices = places.all.compactMap { place -> OrderMeals.Choice? in
                 // What the family has said is the family's.
                 guard place.order.family == nil else { return nil }
@@ -53,14 +60,17 @@ struct ClassMealsForm {
             do {
                 try OrderMeals(
                     school: record.schoolID, day: day, isStanding: isStanding, side: .schoolClass, choices: Set(choices),
-                    by: visit.viewer.personID
+                    by: visit.viewer.personID, prepared: ahead.map { ($0.coming.changeID, schoolClass) }
                 ).run(in: tx, at: visit.now)
             } catch OrderMeals.Refused.closed {
                 throw closed
             }
         }
         await CanteenNews.ordersChanged.tell(database)
+        let query: KeyValuePairs<String, (any AddressValue)?> = ["day": day, "saved": isStanding ? "all" : "day"]
         return .seeOther(
-            Routes.address("/canteen/classes/{class}/meals", schoolClass, query: ["day": day, "saved": isStanding ? "all" : "day"]))
+            isComing
+                ? Routes.address("/canteen/coming-classes/{class}/meals", schoolClass, query: query)
+                : Routes.address("/canteen/classes/{class}/meals", schoolClass, query: query))
     }
 }

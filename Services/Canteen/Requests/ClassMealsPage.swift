@@ -38,6 +38,11 @@ struct ClassMealsPage: Page {
         let cells: [Cell]
     }
 
+    struct ComingClass: Encodable, Sendable, Equatable {
+        let title: String
+        let address: String
+    }
+
     static let template = "requests/class"
     let title: String
     let section = "class-meals"
@@ -60,6 +65,10 @@ struct ClassMealsPage: Page {
     let unserved: String?
     let saved: String?
     let alarm: String?
+    /// Whether the reader will lead these pupils after the change of year, and has no other page of theirs yet.
+    let isLedLater: Bool
+    /// The requests of the classes that the reader will lead.
+    let comingClasses: [ComingClass]
 }
 
 extension ClassMealsPage {
@@ -71,15 +80,24 @@ extension ClassMealsPage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+    /// - Parameter isComing: whether it is asked for by the route of a coming class, which has no day before the change.
+    init(
+        for visit: Visit, _ database: Database, isComing: Bool = false, errors: FieldErrors = FieldErrors()
+    ) async throws {
         let schoolClass = try visit.uuid("class")
         let form = try await FormRenderer(for: visit, errors: errors)
         let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
-        let read = try await database.read { tx in try Reading(schoolClass, asked, visit, in: tx) }
+        let read = try await database.read { tx in try Reading(schoolClass, asked, isComing, visit, in: tx) }
         let places = read.places
-        title = visit.tr("%@: meals", read.record.name.text)
+        let name: String = read.record.name.text
+        title = read.isAhead ? visit.tr("%@: meals in the new school year", name) : visit.tr("%@: meals", name)
+        isLedLater = read.isLedLater
+        comingClasses = read.led.map { ComingClass($0, visit) }
         showsRefunds = visit.sections.contains("refunds")
-        address = Routes.address("/canteen/classes/{class}/meals", schoolClass)
+        address =
+            isComing
+            ? Routes.address("/canteen/coming-classes/{class}/meals", schoolClass)
+            : Routes.address("/canteen/classes/{class}/meals", schoolClass)
         days = Pager.ofMenuDays(visit, read.day, read.neighbours)
         day = read.day.iso
         let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
@@ -96,7 +114,9 @@ extension ClassMealsPage {
             let name = pupil.listedName
             let own = places.all.filter { $0.child.id == pupil.id }
             return Row(
-                number: index + 1, name: name, notes: Self.notes(own, free: read.free[pupil.id], visit),
+                number: index + 1, name: name,
+                notes: own.compactMap { $0.lapse(visit) }
+                    + (read.isLedLater ? [] : Self.notes(own, free: read.free[pupil.id], visit)),
                 cells: places.meals.map { meal in
                     let value = "\(pupil.id.text).\(meal.rawValue)"
                     let place = own.first { $0.meal == meal }
@@ -108,10 +128,7 @@ extension ClassMealsPage {
                 })
         }
         isEmpty = places.all.isEmpty
-        nothing =
-            places.isDayOff
-            ? .dayOff(visit)
-            : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        nothing = Self.nothing(read, visit)
         let closes = read.rules.closing(of: read.day, in: read.zone, visit)
         deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
         rations = Routes.address("/canteen/classes/{class}/rations", schoolClass)
@@ -124,6 +141,13 @@ extension ClassMealsPage {
             $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
         }
         alarm = errors.line
+    }
+
+    private static func nothing(_ read: Reading, _ visit: Visit) -> StateBlock {
+        if read.isOfOthers { return RequestAhead.otherPupils(visit) }
+        if read.places.isDayOff { return .dayOff(visit) }
+        return .empty(
+            visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
     }
 
     private static func notes(_ places: [Place], free: Money?, _ visit: Visit) -> [Tag] {
@@ -147,17 +171,42 @@ extension ClassMealsPage {
         let free: [UUID: Money]
         let mayConfirm: Bool
         let seesSheet: Bool
+        /// Whether the day is one of the coming classes.
+        let isAhead: Bool
+        let isLedLater: Bool
+        /// Whether the class's coming pupils are closed to the reader.
+        let isOfOthers: Bool
+        /// The classes that the reader will lead, but for the one shown.
+        let led: [ClassRecord]
 
-        init(_ schoolClass: UUID, _ asked: Day?, _ visit: Visit, in tx: borrowing Transaction) throws {
+        init(
+            _ schoolClass: UUID, _ asked: Day?, _ isComing: Bool, _ visit: Visit, in tx: borrowing Transaction
+        ) throws {
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             self.record = record
             zone = try Directory.zone(of: record.schoolID, in: tx)
             let today = zone.day(of: visit.now)
-            day = try asked ?? MealCalendar.nextDay(at: record.schoolID, for: schoolClass, from: today, in: tx) ?? today
+            let ahead: RequestAhead? = try RequestAhead(at: record.schoolID, for: visit, in: tx)
+            if isComing, ahead?.opens(schoolClass) != true { throw Problem.notFound }
+            let earliest: Day? = isComing ? ahead?.firstDay : nil
+            let first: Day = earliest ?? today
+            let day: Day =
+                try asked.map { max($0, earliest ?? $0) }
+                ?? MealCalendar.nextDay(at: record.schoolID, for: schoolClass, from: first, in: tx) ?? first
+            self.day = day
+            let held: RequestAhead? = ahead.flatMap { day >= $0.firstDay ? $0 : nil }
+            let isShown: Bool = held?.opens(schoolClass) == true
+            isAhead = held != nil
+            isOfOthers = held != nil && !isShown
+            isLedLater = isShown && held?.isForWholeSchool == false
+            led = try Directory.classes((ahead?.led ?? []).filter { $0 != schoolClass || !isShown }, in: tx)
             try ChangedYear.check(.requestClassMeals, on: day, at: record.schoolID, for: visit, in: tx)
-            neighbours = try MenuOfDay.neighbours(school: record.schoolID, day: day, in: tx)
+            let around: (before: Day?, after: Day?) = try MenuOfDay.neighbours(
+                school: record.schoolID, day: day, in: tx)
+            neighbours = (around.before.flatMap { $0 >= earliest ?? $0 ? $0 : nil }, around.after)
             rules = try OrderRules.of(record.schoolID, in: tx)
-            places = try Places(of: record, on: day, in: tx)
+            places = try Places(
+                ofClasses: isOfOthers ? [] : [record], school: record.schoolID, on: day, coming: held?.coming, in: tx)
             let accounts = try tx.rows(
                 """
                 select person_id, case when is_open then balance_kopecks - held_kopecks else 0 end from account_hint
@@ -170,5 +219,13 @@ extension ClassMealsPage {
                 == .allowed
             seesSheet = try Directory.decide(visit.viewer, .seeMealSheets, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed
         }
+    }
+}
+
+extension ClassMealsPage.ComingClass {
+    fileprivate init(_ record: ClassRecord, _ visit: Visit) {
+        self.init(
+            title: visit.tr("%@: meals in the new school year", record.name.text),
+            address: Routes.address("/canteen/coming-classes/{class}/meals", record.id))
     }
 }

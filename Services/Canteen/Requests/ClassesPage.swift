@@ -58,14 +58,20 @@ extension ClassesPage {
                 } else {
                     nil
                 }
+            let address: String =
+                read.areLedLater
+                ? Routes.address("/canteen/coming-classes/{class}/meals", record.id, query: ["day": read.day])
+                : Routes.address("/canteen/classes/{class}/meals", record.id, query: ["day": read.day])
             return Row(
-                name: record.name.text, address: Routes.address("/canteen/classes/{class}/meals", record.id, query: ["day": read.day]),
+                name: record.name.text, address: address,
                 ordered: counts.isEmpty ? nil : counts.joined(separator: ", "), waits: waits, isDone: isConfirmed && refused == 0)
         }
         hasClasses = !classes.isEmpty
         isEmpty = read.places.all.isEmpty
         nothing =
-            read.places.isDayOff
+            read.areLedLater && classes.isEmpty
+            ? RequestAhead.otherPupils(visit)
+            : read.places.isDayOff
             ? .dayOff(visit)
             : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
     }
@@ -81,6 +87,8 @@ extension ClassesPage {
         let classes: [ClassRecord]
         let places: Places
         let uneaten: UneatenMeals
+        /// Whether the classes are those that the user will lead after a scheduled change of year.
+        let areLedLater: Bool
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let held = try Directory.places(of: visit.viewer, .requestClassMeals, in: tx)
@@ -92,8 +100,13 @@ extension ClassesPage {
             neighbours = try MenuOfDay.neighbours(school: school, day: day, in: tx)
             rules = try OrderRules.of(school, in: tx)
             // A role without a class is one over the whole school.
-            classes = try Directory.classes(ofSchool: school, in: tx).filter { own.contains(nil) || own.contains($0.id) }
-            places = try Places(ofClasses: classes, school: school, on: day, in: tx)
+            let coming: ComingClasses? = try Directory.comingYear(at: school, on: day, today: today, in: tx)
+            areLedLater = coming != nil && !own.contains(nil)
+            let shown: Set<UUID?> = areLedLater ? Set(coming?.classes(ledBy: visit.viewer.personID) ?? []) : own
+            classes = try Directory.classes(ofSchool: school, in: tx).filter {
+                (shown.contains(nil) || shown.contains($0.id)) && coming?.pupils(of: $0.id).isEmpty != true
+            }
+            places = try Places(ofClasses: classes, school: school, on: day, coming: coming, in: tx)
             uneaten = try UneatenMeals(of: places, in: tx)
         }
     }

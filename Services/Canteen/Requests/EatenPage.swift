@@ -200,6 +200,7 @@ extension EatenPage.Row {
         // A refusal is no longer anybody's concern once the meal is paid at a till.
         state = place.bill.flatMap { $0.state == .refused && !place.isUnpaid ? nil : $0.tag(visit) }
         var notes = place.diets.map { Tag.alarm($0.words(visit)) } + [place.absence?.tag(visit)].compactMap(\.self)
+        if place.bill == nil, let lapse = place.lapse(visit) { notes.append(lapse) }
         let isGirl = place.child.gender == .female
         if let sold = place.atTill {
             notes.append(.wait(visit.tr("bought at the till at %@", visit.format.time(sold.soldAt))))

@@ -10,10 +10,17 @@ struct FamilyWords: Sendable, Equatable {
     /// Whether the meal is wanted on every day from that day on; nil if the family has not chosen.
     var fromDay: Bool?
 
+    /// Leaves out an order that has lapsed with its free meal, which undoing would bring back as a paid one.
     static func of(_ child: ChildRecord, _ meal: MealKind, on day: Day, in tx: borrowing Transaction) throws -> FamilyWords {
         let words = try tx.rows(
-            "select is_standing, is_wanted from meal_wish where \(rows(child.id, meal, day)) and school_id = \(child.schoolID)",
-            as: Bool.self, Bool.self)
+            """
+            select is_standing, is_wanted from meal_wish
+            where \(rows(child.id, meal, day)) and school_id = \(child.schoolID)
+                and not (is_wanted and was_free and not exists (
+                    select from entitled e
+                    where e.person_id = \(child.id) and e.school_id = \(child.schoolID) and e.kind <> 'home'
+                        and \(meal.rawValue) = any(e.category_meals) and \(day) between e.from_on and e.until_on))
+            """, as: Bool.self, Bool.self)
         return FamilyWords(ofDay: words.first { !$0.0 }?.1, fromDay: words.first { $0.0 }?.1)
     }
 

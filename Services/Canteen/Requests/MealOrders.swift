@@ -14,11 +14,18 @@ enum OrderSide: String, Sendable, CaseIterable {
 struct MealOrder: Sendable, Equatable {
     var schoolClass: Bool?
     var family: Bool?
+    /// Whether an order has ended because the meal is free no more; such an order counts as not made.
+    var hasLapsed: Bool = false
 
     var isWanted: Bool { family ?? schoolClass ?? false }
+
+    /// Whether the meal was ordered while it was free, is free no more, and is not ordered anew.
+    var awaitsNewOrder: Bool { hasLapsed && family == nil && schoolClass != true }
 }
 
 /// The meal orders of some children on a day.
+///
+/// An order under which a meal was free never becomes a paid one: it holds only on days on which the budget pays.
 struct MealOrders: Sendable, Equatable {
     private struct Key: Hashable {
         let child: UUID
@@ -33,19 +40,23 @@ struct MealOrders: Sendable, Equatable {
         said[Key(child: child, school: school, meal: meal)] ?? MealOrder()
     }
 
-    init(of children: [UUID], at schools: [UUID], on day: Day, in transaction: borrowing Transaction) throws {
-        let rows = try transaction.records(
+    /// - Parameter isStandingOnly: whether to pass over what was said for that day alone.
+    init(
+        of children: [UUID], at schools: [UUID], on day: Day, isStandingOnly: Bool = false,
+        in transaction: borrowing Transaction
+    ) throws {
+        let rows: [Wish?] = try transaction.records(
             """
-            select distinct on (person_id, school_id, meal, side) person_id, school_id, meal, side, is_wanted from meal_wish
-            where person_id = any(\(children)) and school_id = any(\(schools))
-                and (not is_standing and from_on = \(day) or is_standing and from_on <= \(day))
-            order by person_id, school_id, meal, side, is_standing, from_on desc
+            select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free,
+                w.free_counts_from, free.free_from, free.free_until
+            from (
+                select distinct on (person_id, school_id, meal, side) * from meal_wish
+                where person_id = any(\(children)) and school_id = any(\(schools)) and not is_dormant
+                    and (is_standing and from_on <= \(day) or from_on = \(day) and not \(isStandingOnly))
+                order by person_id, school_id, meal, side, is_standing, from_on desc
+            ) w left join \(FreeDays.rows(of: children)) free using (person_id, school_id, meal)
             """
-        ) { row in
-            try Self.wish(
-                child: row["person_id"], school: row["school_id"], meal: row["meal"], side: row["side"],
-                isWanted: row["is_wanted"])
-        }
+        ) { try Self.wish(in: $0, on: day) }
         self.init(rows)
     }
 
@@ -57,20 +68,21 @@ struct MealOrders: Sendable, Equatable {
         var away: [UUID: Set<Day>] = [:]
         let rows: [(day: Day, wish: Wish?, isAway: Bool)] = try transaction.records(
             """
-            select distinct on (asked.day, w.person_id, w.school_id, w.meal, w.side)
-                asked.day, w.person_id, w.school_id, w.meal, w.side, w.is_wanted,
+            select w.day, w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free,
+                w.free_counts_from, free.free_from, free.free_until,
                 exists (
-                    select from absence a where a.person_id = w.person_id and a.day = asked.day and a.is_in_time
+                    select from absence a where a.person_id = w.person_id and a.day = w.day and a.is_in_time
                 ) as is_away
-            from unnest(\(days)) as asked (day)
-            join meal_wish w on w.from_on = asked.day or w.is_standing and w.from_on < asked.day
-            where w.person_id = any(\(children)) and w.school_id = any(\(schools))
-            order by asked.day, w.person_id, w.school_id, w.meal, w.side, w.is_standing, w.from_on desc
+            from (
+                select distinct on (asked.day, w.person_id, w.school_id, w.meal, w.side) asked.day, w.*
+                from unnest(\(days)) as asked (day)
+                join meal_wish w on w.from_on = asked.day or w.is_standing and w.from_on < asked.day
+                where w.person_id = any(\(children)) and w.school_id = any(\(schools)) and not w.is_dormant
+                order by asked.day, w.person_id, w.school_id, w.meal, w.side, w.is_standing, w.from_on desc
+            ) w left join \(FreeDays.rows(of: children)) free using (person_id, school_id, meal)
             """
         ) { row in
-            let wish: Wish? = try Self.wish(
-                child: row["person_id"], school: row["school_id"], meal: row["meal"], side: row["side"],
-                isWanted: row["is_wanted"])
+            let wish: Wish? = try Self.wish(in: row, on: row["day"])
             return try (day: row["day"], wish: wish, isAway: row["is_away"])
         }
         for row in rows {
@@ -80,18 +92,27 @@ struct MealOrders: Sendable, Equatable {
         return (Dictionary(days.map { ($0, MealOrders(wishes[$0] ?? [])) }) { $1 }, away)
     }
 
-    private typealias Wish = (key: Key, side: OrderSide, isWanted: Bool)
+    private typealias Wish = (key: Key, side: OrderSide, isWanted: Bool, hasLapsed: Bool)
 
     /// Nil for a meal or a side that only a newer version knows.
-    private static func wish(child: UUID, school: UUID, meal: String, side: String, isWanted: Bool) -> Wish? {
-        guard let meal = MealKind(rawValue: meal), let side = OrderSide(rawValue: side) else { return nil }
-        return (Key(child: child, school: school, meal: meal), side, isWanted)
+    private static func wish(in row: DatabaseRow, on day: Day) throws -> Wish? {
+        guard let meal = try MealKind(rawValue: row["meal"]), let side = try OrderSide(rawValue: row["side"]) else {
+            return nil
+        }
+        let key: Key = try Key(child: row["person_id"], school: row["school_id"], meal: meal)
+        let isWanted: Bool = try row["is_wanted"]
+        let free: FreeDays = try FreeDays(row: row)
+        let first: Day = try row["from_on"]
+        let counted: Day = try max(first, row["free_counts_from", as: Day?.self] ?? first)
+        let wasFree: Bool = try row["was_free", as: Bool.self] || free.hasAny(from: counted, before: day)
+        return (key, side, isWanted, isWanted && wasFree && !free.contains(day))
     }
 
     private init(_ wishes: [Wish?]) {
         var said: [Key: MealOrder] = [:]
-        for case let (key, side, isWanted)? in wishes {
+        for case let (key, side, isWanted, hasLapsed)? in wishes {
             switch side {
+            case _ where hasLapsed: said[key, default: MealOrder()].hasLapsed = true
             case .schoolClass: said[key, default: MealOrder()].schoolClass = isWanted
             case .family: said[key, default: MealOrder()].family = isWanted
             }

@@ -19,14 +19,9 @@ struct MealWanted: Sendable {
         self.day = day
         let orders: MealOrders = try MealOrders(of: [child.id], at: [child.schoolID], on: day, in: tx)
         onDay = orders[child.id, meal, at: child.schoolID].isWanted
-        fromDayOn =
-            try tx.first(
-                """
-                select is_wanted from meal_wish
-                where person_id = \(child.id) and school_id = \(child.schoolID) and meal = \(meal.rawValue)
-                    and is_standing and from_on <= \(day)
-                order by side = \(OrderSide.family.rawValue) desc, from_on desc limit 1
-                """, as: Bool.self) ?? false
+        let standing: MealOrders = try MealOrders(
+            of: [child.id], at: [child.schoolID], on: day, isStandingOnly: true, in: tx)
+        fromDayOn = standing[child.id, meal, at: child.schoolID].isWanted
     }
 
     /// Returns what the parents are to be told; nothing where the meal is as it was.

@@ -23,6 +23,8 @@ struct OrderMeals {
     let side: OrderSide
     let choices: Set<Choice>
     let by: UUID
+    /// For a request that is made ahead: the scheduled change of year, and the class that the children come to.
+    var prepared: (change: UUID, schoolClass: UUID)?
 
     /// - Throws: `Refused`.
     func run(in transaction: borrowing Transaction, at now: Date) throws {
@@ -42,13 +44,22 @@ struct OrderMeals {
                     and not w.is_standing
                 """)
         }
+        let coverage: [UUID: Coverage] = try Coverage.of(Array(Set(children)), at: school, on: day, in: transaction)
+        let areFree: [Bool] = choices.map { choice in
+            coverage[choice.child]?.categories.contains { $0.meals.contains(choice.meal) } ?? false
+        }
         try transaction.execute(
             """
-            insert into meal_wish (person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at)
-            select child, \(school), meal, \(side.rawValue), \(day), \(isStanding), wanted, \(by), \(now)
-            from unnest(\(children), \(meals), \(choices.map(\.isWanted))) as said (child, meal, wanted)
+            insert into meal_wish (person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at,
+                was_free, prepared_in, prepared_for)
+            select child, \(school), meal, \(side.rawValue), \(day), \(isStanding), wanted, \(by), \(now),
+                free, \(prepared?.change)::uuid, \(prepared?.schoolClass)::uuid
+            from unnest(\(children), \(meals), \(choices.map(\.isWanted)), \(areFree))
+                as said (child, meal, wanted, free)
             on conflict (person_id, meal, side, is_standing, from_on) do update set school_id = excluded.school_id,
-                is_wanted = excluded.is_wanted, said_by = excluded.said_by, said_at = excluded.said_at
+                is_wanted = excluded.is_wanted, said_by = excluded.said_by, said_at = excluded.said_at,
+                was_free = excluded.was_free, free_counts_from = null, prepared_in = excluded.prepared_in,
+                prepared_for = excluded.prepared_for, is_dormant = false
             """)
         CanteenNews.ordersChanged.note([school])
     }

@@ -14,6 +14,11 @@ extension Places {
 }
 
 extension Place {
+    /// Returns the note for the class's teacher that an order has ended with its free meal; nil if none has.
+    func lapse(_ visit: Visit) -> Tag? {
+        order.awaitsNewOrder ? .wait(visit.tr("%@ is no longer free", visit.tr(meal.title))) : nil
+    }
+
     /// Returns a sentence on how the budget and the family share the price; nil if the budget pays nothing.
     func shares(_ visit: Visit) -> String? {
         guard let bill, bill.isPaid else {
@@ -46,6 +51,9 @@ extension Place {
         case .pending: return visit.tr("Eaten with the class; it is being charged.")
         case .refused: return visit.tr("Eaten with the class and not paid: there was not enough money.")
         case .undone, nil: break
+        }
+        if order.awaitsNewOrder, day >= visit.today {
+            return visit.tr("Not ordered: the meal is no longer free, and its order has ended. You can order it anew.")
         }
         let isCancelled = hidesAbsence && absence?.isInTime == true
         guard order.isWanted, !isCancelled else { return day < visit.today ? nil : visit.tr("Not ordered.") }

@@ -80,26 +80,36 @@ struct Places: Sendable {
     func of(_ meal: MealKind) -> [Place] { all.filter { $0.meal == meal } }
 
     /// Reads the places of the pupils who were in a class on a day.
-    init(of schoolClass: ClassRecord, on day: Day, in transaction: borrowing Transaction) throws {
-        try self.init(ofClasses: [schoolClass], school: schoolClass.schoolID, on: day, in: transaction)
+    init(of schoolClass: ClassRecord, on day: Day, coming: ComingClasses? = nil, in tx: borrowing Transaction) throws {
+        try self.init(ofClasses: [schoolClass], school: schoolClass.schoolID, on: day, coming: coming, in: tx)
     }
 
     /// Reads the places of several classes of a school on a day, ordered by class and surname.
     ///
-    /// - Parameter others: pupils to append to the list, unless they were in one of the classes.
-    init(ofClasses classes: [ClassRecord], and others: [ChildRecord] = [], school: UUID, on day: Day, in tx: borrowing Transaction) throws {
+    /// - Parameters:
+    ///   - others: pupils to append to the list, unless they were in one of the classes.
+    ///   - coming: the classes after a scheduled change of year, for a day on which they hold.
+    init(
+        ofClasses classes: [ClassRecord], and others: [ChildRecord] = [], school: UUID, on day: Day,
+        coming: ComingClasses? = nil, in tx: borrowing Transaction
+    ) throws {
         let records = Dictionary(classes.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         var classOf: [UUID: ClassRecord] = [:]
         for stay in try Directory.stays(inClasses: classes.map(\.id), in: tx) where stay.includes(day) {
             classOf[stay.personID] = records[stay.classID]
         }
+        let leavers: Set<UUID> = coming?.leavers ?? []
+        for (pupil, id) in coming?.classOfPupil ?? [:] { classOf[pupil] = records[id] }
+        for pupil in leavers { classOf[pupil] = nil }
         // A school's pupils are read together far cheaper than one by one. That serves each class which has the same pupils today.
         let today = Dictionary(grouping: try classes.count > 1 ? Directory.pupils(ofSchool: school, in: tx) : [], by: \.classID)
         let then: [UUID?: [UUID]] = Dictionary(grouping: classOf.keys) { classOf[$0]?.id }
         let unchanged = today.filter { id, pupils in Set(pupils.map(\.id)) == Set(then[id] ?? []) }
         let rest = try Directory.childrenBySurname(then.filter { unchanged[$0.key] == nil }.flatMap(\.value), in: tx)
+            .filter { coming == nil || !$0.hasLeft && $0.schoolID == school }
         let byClass = unchanged.merging(Dictionary(grouping: rest) { classOf[$0.id]?.id }) { $1 }
-        let children = classes.flatMap { byClass[$0.id] ?? [] } + others.filter { classOf[$0.id] == nil }
+        let children = classes.flatMap { byClass[$0.id] ?? [] }
+            + others.filter { classOf[$0.id] == nil && !leavers.contains($0.id) }
         try self.init(of: children, classes: classOf, school: school, on: day, in: tx)
     }
 

@@ -75,7 +75,9 @@ extension Portions {
         let classIDs: Set<UUID?> = Set(records.map(\.id))
         // The family of a pupil without a class can still order for him.
         let classless = try Directory.pupils(ofSchool: school.id, in: tx).filter { !classIDs.contains($0.classID) }
-        let places = try Places(ofClasses: records, and: classless, school: school.id, on: day, in: tx)
+        let coming: ComingClasses? = try Directory.comingYear(
+            at: school.id, on: day, today: school.zone.day(of: visit.now), in: tx)
+        let places = try Places(ofClasses: records, and: classless, school: school.id, on: day, coming: coming, in: tx)
         let rules = try OrderRules.of(school.id, in: tx)
         let ordered = places.all.filter(\.isOrdered)
         let now = max(visit.now, Date())

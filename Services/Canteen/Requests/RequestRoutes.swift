@@ -35,6 +35,15 @@ struct RequestRoutes {
             "/canteen/classes/{class}/meals", .requestClassMeals, about: ofClass, inputs: ClassMealsForm.inputs,
             again: { try await ClassMealsPage(for: $0, database, errors: $1) }
         ) { try await orders.order($0) }
+        book.page(
+            "/canteen/coming-classes/{class}/meals", .seeOneself, about: RequestAhead.subject,
+            inputs: ClassMealsPage.query
+        ) { try await ClassMealsPage(for: $0, database, isComing: true) }
+        book.form(
+            "/canteen/coming-classes/{class}/meals", .seeOneself, about: RequestAhead.subject,
+            inputs: ClassMealsForm.inputs,
+            again: { try await ClassMealsPage(for: $0, database, isComing: true, errors: $1) }
+        ) { try await ClassMealsForm(database: database, isComing: true).order($0) }
         book.get("/canteen/classes/{class}/today", .requestClassMeals, about: ofClass) {
             try await EatersOfToday.answer($0, database, pages)
         }

@@ -14,31 +14,6 @@ struct CarryRations {
     /// The moment of the change; rations chosen later are meant for the new classes and are left alone.
     let chosenBefore: Date
 
-    /// The classes' rations after the change, from those before it.
-    static func carried(_ chosen: [UUID: ServedRation], along steps: [ClassStep], grades: [UUID: Int]) -> [UUID: ServedRation] {
-        func ofChildren(_ schoolClass: UUID?) -> String? {
-            schoolClass.flatMap { chosen[$0]?.ration }.flatMap { RationName.of($0).isForFew ? $0 : nil }
-        }
-        var after = chosen
-        for case let from? in steps.map(\.fromClassID) where ofChildren(from) != nil {
-            after[from] = chosen[from].flatMap { $0.shift.isEmpty ? nil : ServedRation(ration: "", shift: $0.shift) }
-        }
-        for case (let to?, let into) in Dictionary(grouping: steps.filter { $0.fromClassID != nil }, by: \.toClassID) {
-            // Classes that are joined bring a ration only if all of them had it.
-            guard let ration = ofChildren(into.first?.fromClassID), into.allSatisfy({ ofChildren($0.fromClassID) == ration }),
-                !into.contains(where: { isOutgrown(ration, from: $0.fromClassID.flatMap { grades[$0] }, to: grades[to]) })
-            else { continue }
-            after[to] = ServedRation(ration: ration, shift: chosen[to]?.shift ?? "")
-        }
-        return after
-    }
-
-    /// Whether a ration's name includes the former grade but not the new one.
-    static func isOutgrown(_ ration: String, from: Int?, to: Int?) -> Bool {
-        guard let named = RationName.of(ration).grades, let from, let to else { return false }
-        return named.contains(from) && !named.contains(to)
-    }
-
     func ofClasses(in tx: borrowing Transaction) throws {
         let id = change.changeID
         let school = change.schoolID
@@ -51,7 +26,7 @@ struct CarryRations {
             rows.filter { $0.setAt >= chosenBefore }.map(\.schoolClass)
                 + tx.rows("select class_id from carried_ration where change_id = \(id)", as: UUID.self))
         let before = Dictionary(rows.filter { $0.setAt < chosenBefore }.map { ($0.schoolClass, $0.ration) }, uniquingKeysWith: { $1 })
-        let after = Self.carried(before, along: change.classes, grades: grades)
+        let after = ComingRations.carried(before, along: change.classes, grades: grades)
         let changed = Set(before.keys).union(after.keys).subtracting(settled).filter { before[$0] != after[$0] }.sorted()
         guard !changed.isEmpty else { return }
         try tx.pipeline([
@@ -77,7 +52,7 @@ struct CarryRations {
                 "select person_id, ration from child_ration where person_id = any(\(change.pupils.map(\.personID))) and set_at < \(chosenBefore)",
                 as: UUID.self, String.self), uniquingKeysWith: { $1 })
         let outgrown = change.pupils.filter { step in
-            Self.isOutgrown(
+            ComingRations.isOutgrown(
                 own[step.personID] ?? "", from: step.fromClassID.flatMap { grades[$0] }, to: step.toClassID.flatMap { grades[$0] })
         }
         try tx.execute(

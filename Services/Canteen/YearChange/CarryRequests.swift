@@ -5,9 +5,9 @@ import Postgres
 
 /// Updates classes' standing meal orders when the school year changes.
 ///
-/// Orders are stored by child and follow the child, except a class's order for a meal that is free by grade. That order
-/// ends for a child who outgrows the free meal, or the family would pay for what it never ordered. It begins for a
-/// child who gains a free meal that most of the class's former pupils had. A family's own order is never changed.
+/// Orders are stored by child and follow the child; one for a meal that is free no more lapses by itself. A class's
+/// order begins for a child who gains a free meal that most of the class's former pupils had, unless the class has
+/// prepared its own request. A family's order is never changed.
 struct CarryRequests {
     let change: YearChangeChanged
     /// Each class's grade, by class id.
@@ -20,7 +20,7 @@ struct CarryRequests {
         let meal: MealKind
     }
 
-    /// Ends and begins the standing orders; running it again adds only what new pupil moves require.
+    /// Begins the standing orders; running it again adds only what new pupil moves require.
     ///
     /// - Parameter first: the first day affected; past days keep their orders.
     func run(from first: Day, in tx: borrowing Transaction, at now: Date) throws {
@@ -41,7 +41,10 @@ struct CarryRequests {
                     MealKind(rawValue: meal).map { Word(child: child, meal: $0) }
                 })
         }
-        let standing: SQL = "meal_wish where person_id = any(\(children)) and school_id = \(school) and side = 'class' and is_standing"
+        let standing: SQL = """
+            meal_wish where person_id = any(\(children)) and school_id = \(school) and side = 'class'
+            and is_standing and not is_dormant
+            """
         let wanted = try words(
             """
             select person_id, meal from (
@@ -50,42 +53,65 @@ struct CarryRequests {
             ) latest where is_wanted
             """)
         let settled = try words("select person_id, meal from \(standing) and from_on >= \(day)")
-        let byDocument = try words(
+        let prepared: [UUID] = try tx.rows(
             """
-            select e.person_id, m.meal from entitled e join meal_category c on c.id = e.category_id cross join unnest(c.meals) as m (meal)
-            where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind = 'document'
-                and e.until_on >= \(first) and e.from_on <= \(max(first, Day(year: day.year, month: 9, day: 1) ?? first))
-            """)
+            select distinct prepared_for from meal_wish
+            where school_id = \(school) and prepared_in = \(change.changeID) and not is_dormant
+            """, as: UUID.self)
         let classmates = Dictionary(grouping: change.pupils, by: \.fromClassID)
-        var said: [(word: Word, isWanted: Bool)] = []
-        for step in change.pupils where step.toClassID != nil && step.toClassID != step.fromClassID {
-            let had = free(former, in: step.fromClassID)
-            let has = free(coming, in: step.toClassID)
-            for meal in had.symmetricDifference(has) {
-                let word = Word(child: step.personID, meal: meal)
-                guard !settled.contains(word) else { continue }
-                if had.contains(meal) {
-                    if wanted.contains(word), !byDocument.contains(word) { said.append((word, false)) }
-                } else if !wanted.contains(word) {
-                    let before = classmates[step.toClassID] ?? []
-                    if before.count(where: { wanted.contains(Word(child: $0.personID, meal: meal)) }) * 2 > before.count {
-                        said.append((word, true))
-                    }
-                }
+        var begun: [Word] = []
+        for step in change.pupils where step.toClassID != step.fromClassID {
+            guard let next = step.toClassID, !prepared.contains(next) else { continue }
+            let before: [PupilStep] = classmates[next] ?? []
+            for meal in free(coming, in: next).subtracting(free(former, in: step.fromClassID)) {
+                let word: Word = Word(child: step.personID, meal: meal)
+                let eaters: Int = before.count { wanted.contains(Word(child: $0.personID, meal: meal)) }
+                if !settled.contains(word), !wanted.contains(word), eaters * 2 > before.count { begun.append(word) }
             }
         }
         try tx.execute(
             """
-            insert into meal_wish (person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at)
-            select child, \(school), meal, 'class', \(first), true, wanted, \(change.changeID), \(now)
-            from unnest(\(said.map(\.word.child))::uuid[], \(said.map(\.word.meal.rawValue))::text[], \(said.map(\.isWanted))::boolean[])
-                as said (child, meal, wanted)
-            order by child, meal on conflict do nothing
+            insert into meal_wish
+                (person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at, was_free)
+            select child, \(school), meal, 'class', \(first), true, true, \(change.changeID), \(now), true
+            from unnest(\(begun.map(\.child))::uuid[], \(begun.map(\.meal.rawValue))::text[]) as said (child, meal)
+            order by child, meal
+            on conflict (person_id, meal, side, is_standing, from_on) do update set is_wanted = true, was_free = true,
+                said_by = excluded.said_by, said_at = excluded.said_at, prepared_in = null, prepared_for = null,
+                is_dormant = false
+            where meal_wish.is_dormant
+            """)
+    }
+
+    /// Lets the requests that were made ahead count for the children who come to their classes, and for no others.
+    ///
+    /// They are kept, so that a change that is withdrawn or undone finds them when it is made again.
+    static func matchPrepared(to change: YearChangeChanged, in tx: borrowing Transaction) throws {
+        let places: [ComingPlaces.Place] = change.newPlaces
+        try tx.execute(
+            """
+            update meal_wish set is_dormant = not is_dormant
+            where school_id = \(change.schoolID) and prepared_in = \(change.changeID)
+                and is_dormant = ((person_id, prepared_for) in (
+                    select * from unnest(\(places.map(\.personID))::uuid[], \(places.map(\.classID))::uuid[])))
             """)
     }
 
     /// Deletes the standing orders that an undone change of year made; those that a teacher has replaced since stay.
     static func takeBack(_ change: UUID, at school: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from meal_wish where school_id = \(school) and is_standing and said_by = \(change)")
+    }
+}
+
+extension YearChangeChanged {
+    /// The pupils who have a class in the new year; none unless the change is scheduled or applied.
+    var newPlaces: [ComingPlaces.Place] {
+        let places: [ComingPlaces.Place] =
+            switch state {
+            case .scheduled: coming?.pupils ?? []
+            case .applied: pupils.map { ComingPlaces.Place(personID: $0.personID, classID: $0.toClassID) }
+            case .prepared, .undone: []
+            }
+        return ended ? [] : places.filter { $0.classID != nil }
     }
 }

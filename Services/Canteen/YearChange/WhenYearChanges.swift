@@ -31,9 +31,12 @@ enum WhenYearChanges {
                 try CarryRations.takeBack(id, at: change.schoolID, in: tx)
                 try CarryRequests.takeBack(id, at: change.schoolID, in: tx)
             }
+            try CarryRequests.matchPrepared(to: change, in: tx)
+            let watched: Day? = change.newPlaces.isEmpty ? nil : change.day.map { NewYearDays(from: $0).lessons + 30 }
             try tx.execute(
                 """
                 update year_change set version = \(heard.version), application = \(application),
+                    plan = \(JSON(change)), watched_until = \(watched), counted_at = null,
                     day = case when \(isAnother) then null else day end, checked_at = case when \(isAnother) then null else checked_at end
                 where id = \(id)
                 """)

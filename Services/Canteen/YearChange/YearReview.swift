@@ -14,7 +14,7 @@ struct YearReview: Sendable {
         var formerRation: String?
         var requestsEnded = 0
         var requestsBegun = 0
-        /// How many children's families still order a meal that is no longer free.
+        /// How many children's families had ordered a meal that is no longer free.
         var familyOrders = 0
         var ownRationsEnded = 0
 
@@ -56,22 +56,28 @@ struct YearReview: Sendable {
     }
 
     private static func counts(of changed: ChangedYear, at school: UUID, in classes: [UUID]) -> SQL {
-        """
+        let days: NewYearDays = NewYearDays(from: changed.day)
+        return """
         with free as materialized (
-            select e.person_id, m.meal, bool_or(e.kind = 'grade' and e.until_on < \(changed.day)) and not bool_or(e.until_on >= \(changed.day)) as is_lost
-            from entitled e join meal_category c on c.id = e.category_id cross join unnest(c.meals) as m (meal)
-            where e.school_id = \(school) and e.until_on > \(changed.day - 183) group by e.person_id, m.meal
+            select e.person_id, m.meal, max(e.until_on) as last_on
+            from entitled e cross join unnest(e.category_meals) as m (meal)
+            where e.school_id = \(school) and e.kind <> 'home' and e.from_on <= \(days.lessons)
+            group by e.person_id, m.meal
         )
         select p.class_id, noted.what, count(distinct noted.person_id) as children
         from (
-            select person_id, case when is_wanted then 'begun' else 'ended' end as what from meal_wish
-            where school_id = \(school) and is_standing and from_on >= \(changed.day) and said_by = \(changed.id)
+            select person_id, 'begun' as what from meal_wish
+            where school_id = \(school) and is_standing and is_wanted and from_on >= \(changed.day)
+                and said_by = \(changed.id)
             union all
-            select f.person_id, 'family' from free f
-            where f.is_lost and (
-                select w.is_wanted and w.from_on < \(changed.day) from meal_wish w
-                where w.person_id = f.person_id and w.meal = f.meal and w.side = 'family' and w.is_standing and w.school_id = \(school)
-                order by w.from_on desc limit 1)
+            select f.person_id, case w.side when 'class' then 'ended' else 'family' end from free f
+            cross join lateral (
+                select distinct on (side) side, is_wanted, from_on from meal_wish
+                where person_id = f.person_id and meal = f.meal and is_standing and school_id = \(school)
+                    and not is_dormant and said_by <> \(changed.id)
+                order by side, from_on desc
+            ) w
+            where f.last_on between \(days.spring) and \(days.lessons - 1) and w.is_wanted and w.from_on <= f.last_on
             union all
             select person_id, 'ration' from outgrown_ration where change_id = \(changed.id)
         ) noted join \(Directory.pupilsInClasses) p on p.person_id = noted.person_id
@@ -95,7 +101,7 @@ extension YearReview.OfClass {
             ofRation,
             requestsEnded == 0
                 ? nil : visit.tr("A free meal has ended, and the class's standing request with it (children: %@).", requestsEnded),
-            familyOrders == 0 ? nil : visit.tr("Families still order a meal that is not free any more (children: %@).", familyOrders),
+            familyOrders == 0 ? nil : visit.tr("Families' own orders for a free meal have ended (children: %@).", familyOrders),
             requestsBegun == 0 ? nil : visit.tr("A standing request for a free meal has begun (children: %@).", requestsBegun),
             ownRationsEnded == 0 ? nil : visit.tr("An own ration for the former grade has ended (children: %@).", ownRationsEnded),
         ].compactMap(\.self)

@@ -1,0 +1,33 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// The days on which the budget pays for one meal of a child, in whole or in part.
+struct FreeDays: Sendable, Equatable {
+    var terms: [ClosedRange<Day>] = []
+
+    func contains(_ day: Day) -> Bool { terms.contains { $0.contains(day) } }
+
+    /// Whether any day from `first` on and before `end` is free.
+    func hasAny(from first: Day, before end: Day) -> Bool {
+        first < end && terms.contains { $0.upperBound >= first && $0.lowerBound < end }
+    }
+
+    /// Returns a subquery with a row for each child, school and meal that is ever free; a `FreeDays` is read from it.
+    static func rows(of children: [UUID]) -> SQL {
+        """
+        (select e.person_id, e.school_id, m.meal,
+            array_agg(e.from_on) as free_from, array_agg(e.until_on) as free_until
+        from entitled e cross join unnest(e.category_meals) as m (meal)
+        where e.person_id = any(\(children)) and e.kind <> 'home' group by e.person_id, e.school_id, m.meal)
+        """
+    }
+}
+
+extension FreeDays: Record {
+    init(row: DatabaseRow) throws {
+        let firsts: [Day] = try row["free_from", as: [Day]?.self] ?? []
+        let lasts: [Day] = try row["free_until", as: [Day]?.self] ?? []
+        self.init(terms: zip(firsts, lasts).map { min($0, $1)...$1 })
+    }
+}
