@@ -72,6 +72,7 @@ import Web
                     as: UUID.self))
         },
         .of(MealMonthChanged.self) { try PublishMealMonths.told(after: $1, limit: $2, in: $0) },
+        .of(NewYearServicesChanged.self) { try PublishNewYearServices.told(after: $1, limit: $2, in: $0) },
         .of(FundingChanged.self) { try Funding.page(after: $1, limit: $2, in: $0).map(\.changed) },
         .of(BankDetailsChanged.self, revision: 2) { try $0.bankDetails(after: $1, limit: $2) },
         .of(DayBooked.self) { try PublishBookedDays.told(after: $1, limit: $2, in: $0) },
@@ -83,6 +84,7 @@ import Web
             RollUpOrganisations(database: parts.database, logger: parts.logger),
             AccrueSubsidies(database: parts.database, logger: parts.logger),
             ChargeSubscriptions(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            PublishNewYearServices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PayContracts(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),

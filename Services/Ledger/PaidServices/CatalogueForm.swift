@@ -22,13 +22,17 @@ struct CatalogueForm {
         let rhythm = form.read(Self.inputs.rhythm, noting: &wrong)
         let price = form.read(Self.inputs.price, noting: &wrong)
         let from = form.read(Self.inputs.from, noting: &wrong)
+        let isPaidInHolidays: Bool? = form.read(Self.inputs.isPaidInHolidays, noting: &wrong)
         let rest = try await terms(form, school, from: from, visit, &wrong)
         try wrong.throwIfAny()
         guard let title, let provider, let rhythm, let price, let from, let rest else { return .noContent }
         let offer = OfferService(
             id: try await FormKey.service.of(form.form, school: school, visit, database), school: school,
             provider: provider, title: title,
-            about: rest.about, terms: ServiceTerms(rhythm: rhythm, from: from, until: rest.until), price: price, places: rest.places,
+            about: rest.about,
+            terms: ServiceTerms(
+                rhythm: rhythm, from: from, until: rest.until, holidaysPaidFrom: isPaidInHolidays == true ? from : nil),
+            price: price, places: rest.places,
             audience: rest.audience, by: visit.viewer.personID)
         do {
             try await database.once { try offer.run(in: $0, at: visit.now) }
@@ -53,12 +57,14 @@ struct CatalogueForm {
     func changeTerms(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         var wrong = FieldErrors()
-        let rest = try await terms(try await visit.formReader(), school, from: nil, visit, &wrong)
+        let form: FormReader = try await visit.formReader()
+        let isPaidInHolidays: Bool? = form.read(Self.inputs.isPaidInHolidays, noting: &wrong)
+        let rest = try await terms(form, school, from: nil, visit, &wrong)
         try wrong.throwIfAny()
         guard let rest else { return .noContent }
         let change = ChangeTerms(
             service: try visit.uuid("service"), school: school, about: rest.about, until: rest.until, places: rest.places,
-            audience: rest.audience)
+            audience: rest.audience, isPaidInHolidays: form.has(Self.inputs.isPaidInHolidays) ? isPaidInHolidays : nil)
         do {
             try await database.transaction { try change.run(in: $0, at: visit.now) }
         } catch let refusal as ServiceRefused {

@@ -21,6 +21,10 @@ struct CatalogueInputs: Inputs {
     let from = Input.day("from", .tr("Offered from")).explained(.tr("Write a day."))
     let until = Input.day("until", .tr("Offered to, this day included"), hint: .tr("Empty: without an end."))
         .explained(.tr("Write a day.")).optional
+    let isPaidInHolidays: Input<Bool> = Input<Bool>.choice(
+        "holidays", .tr("A month without school days"),
+        among: [("free", false, .tr("is not charged")), ("paid", true, .tr("is charged too"))]
+    ).or(false)
     let places = Input.whole(
         "places", .tr("Places"), in: 1...OfferService.mostPlaces, hint: .tr("Empty: as many as want.")
     ).explained(.tr("Write a number above zero, or leave the field empty.")).optional

@@ -37,6 +37,7 @@ struct CataloguePage: Page {
     let price: Field
     let from: Field
     let until: Field
+    let holidays: Field
     let places: Field
     let audience: Field
     let wrong: String?
@@ -73,6 +74,7 @@ extension CataloguePage {
             id: form.token, name: form.field(inputs.title), about: form.field(inputs.about),
             provider: form.field(inputs.provider, school.name), rhythm: form.field(inputs.rhythm),
             price: form.field(inputs.price), from: form.field(inputs.from, today), until: form.field(inputs.until),
+            holidays: form.field(inputs.isPaidInHolidays, false),
             places: form.field(inputs.places), audience: form.field(inputs.audience),
             wrong: wrong["id"], services: read.services.map { Service($0, read.names, today, for: visit) }, hasServices: !read.services.isEmpty,
             isRefused: !wrong.messages.isEmpty)
@@ -137,6 +139,8 @@ struct CatalogueServicePage: Page {
     let priceFrom: String
     let newAbout: Field
     let newUntil: Field
+    /// Nil unless it is paid by the month.
+    let newHolidays: Field?
     let newPlaces: Field
     let newAudience: Field
     /// Whether a form has come back with errors: then the forms are not folded.
@@ -182,6 +186,8 @@ extension CatalogueServicePage {
             newPrice: form.field(inputs.price, label: visit.tr("New price")),
             priceFrom: visit.tr("It counts from %@ on: what has begun keeps its price.", visit.date(ChangePrice.startsOn(service.rhythm, today: today))),
             newAbout: form.field(inputs.about, service.about), newUntil: form.field(inputs.until, service.terms.until),
+            newHolidays: service.rhythm == .month
+                ? form.field(inputs.isPaidInHolidays, service.terms.holidaysPaidFrom != nil) : nil,
             newPlaces: form.field(inputs.places, service.places), newAudience: form.field(inputs.audience, audience),
             isRefused: !wrong.messages.isEmpty, wrong: wrong["id"],
             subscribers: subscriptions.map { subscription in

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Logging
@@ -24,11 +25,14 @@ struct ChargeSubscriptions: RepeatedWork {
     ///
     /// - Returns: how much changed.
     static func bringUpToDate(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Int {
-        try await Round.run(in: database) { round in
+        let resting: [UUID] = try await database.read { try $0.schoolsOnHoliday(at: now) }
+        return try await Round.run(in: database) { round in
             for step in Step.allCases {
                 var last: UUID?
                 while true {
-                    let page = try await database.read { [last] in try $0.serviceWork(step, after: last, at: now) }
+                    let page = try await database.read { [last] in
+                        try $0.serviceWork(step, after: last, resting: resting, at: now)
+                    }
                     guard let end = page.last else { break }
                     last = end.id
                     // One name through all steps: a subscription that could not be ended is not charged.
@@ -68,9 +72,24 @@ private func subscriptionsOver(at now: Date) -> SQL {
 }
 
 extension Transaction {
+    /// Returns the schools with monthly services whose present month has no school day.
+    fileprivate func schoolsOnHoliday(at now: Date) throws -> [UUID] {
+        try rows(
+            """
+            select b.school_id, (\(now) at time zone b.time_zone)::date as today from school_books b
+            where exists (select from paid_service s where s.school_id = b.school_id and s.rhythm = 'month')
+            """, as: UUID.self, Day.self
+        ).compactMap { school, today in
+            // A calendar that cannot be read fails its own school's subscriptions, and no other's.
+            (try? Directory.schoolDays(of: school, in: self))?.teaches(in: Month(of: today)) == false ? school : nil
+        }
+    }
+
     /// What a step has to look at, in the order of ids.
+    ///
+    /// - Parameter resting: the schools whose month has no school day.
     fileprivate func serviceWork(
-        _ step: ChargeSubscriptions.Step, after last: UUID?, at now: Date
+        _ step: ChargeSubscriptions.Step, after last: UUID?, resting: [UUID], at now: Date
     ) throws -> [(id: UUID, subscription: UUID)] {
         let work: SQL =
             switch step {
@@ -96,6 +115,7 @@ extension Transaction {
                         where d.service_id = u.service_id and d.account_id = u.account_id and d.state <> 'lapsed'
                             and d.period = case s.rhythm when 'month' then to_char(today.day, 'YYYY-MM') else 'once' end)
                     and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(Self.waitsForYearChange)
+                    and (s.rhythm <> 'month' or s.school_id <> all(\(resting)) or s.holidays_paid_from <= today.day)
                     and coalesce(u.resumed_at < \(now - Double(ResumeSubscription.daysOfGrace) * 86_400), true)
                     and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
                 """

@@ -49,9 +49,10 @@ struct OfferService {
         try transaction.execute(
             """
             insert into paid_service (id, school_id, provider_id, title, about, rhythm, offered_from, offered_until, places, grades,
-                classes, entered_by, entered_at)
+                classes, entered_by, entered_at, holidays_paid_from)
             values (\(id), \(school), \(providerID), \(title), \(about), \(terms.rhythm.rawValue), \(terms.from), \(terms.until),
-                \(places), \(audience.grades), \(audience.classes), \(by), \(now))
+                \(places), \(audience.grades), \(audience.classes), \(by), \(now),
+                \(terms.isOfSummer ? terms.from : terms.holidaysPaidFrom))
             """)
         try transaction.execute(
             """
@@ -91,7 +92,7 @@ struct ChangePrice {
     }
 }
 
-/// Staff changes who may have a service and until when; what families pay does not change by it.
+/// Staff changes who may have a service and until when; what is owed for this month does not grow by it.
 struct ChangeTerms {
     let service: UUID
     let school: UUID
@@ -99,6 +100,8 @@ struct ChangeTerms {
     let until: Day?
     let places: Int?
     let audience: ServiceAudience
+    /// Whether months without school days are charged, from the next month on; nil leaves that as it is.
+    var isPaidInHolidays: Bool?
 
     /// - Throws: `ServiceRefused`.
     func run(in transaction: borrowing Transaction, at now: Date) throws {
@@ -107,10 +110,12 @@ struct ChangeTerms {
         guard until.map({ $0 >= max(offer.terms.from, today) }) ?? true else { throw ServiceRefused.termOutOfOrder }
         guard about.count <= OfferService.longestText else { throw ServiceRefused.incomplete }
         guard places.map({ (1...OfferService.mostPlaces).contains($0) }) ?? true else { throw ServiceRefused.noPlaces }
+        let known: Day? = offer.terms.holidaysPaidFrom
+        let paidFrom: Day? = isPaidInHolidays ?? (known != nil) ? known ?? Month(of: today).next.first : nil
         try transaction.execute(
             """
             update paid_service set about = \(about), offered_until = \(until), places = \(places), grades = \(audience.grades),
-                classes = \(audience.classes) where id = \(service)
+                classes = \(audience.classes), holidays_paid_from = \(paidFrom) where id = \(service)
             """)
     }
 }

@@ -22,6 +22,8 @@ struct PaidService: Equatable {
     let subscribers: Int
     /// It is the parents' part of one child's contract (``ParentsPart``). Its prices are the sums of its months.
     var isOfContract = false
+    /// The school's calendar, for a monthly service.
+    var calendar: SchoolDays = SchoolDays()
 
     struct Price: Equatable {
         let from: Day
@@ -43,10 +45,21 @@ struct PaidService: Equatable {
 
     /// What is owed for the period that holds a day.
     func period(holding day: Day, startsOn: Day) -> ServicePeriod? {
-        terms.period(holding: day, startsOn: startsOn, price: price(on:))
+        terms.period(holding: day, startsOn: startsOn, price: price(on:)).flatMap { rests(in: $0) ? nil : $0 }
     }
 
-    func next(after day: Day, startsOn: Day) -> ServicePeriod? { terms.next(after: day, startsOn: startsOn, price: price(on:)) }
+    /// The next period that is owed, within a year.
+    func next(after day: Day, startsOn: Day) -> ServicePeriod? {
+        var passed: Day = day
+        for _ in 0...12 {
+            guard let period = terms.next(after: passed, startsOn: startsOn, price: price(on:)) else { return nil }
+            guard rests(in: period) else { return period }
+            passed = period.last
+        }
+        return nil
+    }
+
+    private func rests(in period: ServicePeriod) -> Bool { !isOfContract && terms.rests(in: period, by: calendar) }
 
     /// What the statement says a period was: the books explain themselves, in the language of the school.
     func words(_ period: ServicePeriod) -> String {
@@ -75,10 +88,12 @@ extension PaidService: Record {
             id: row["id"], schoolID: row["school_id"], providerID: row["provider_id"], provider: row["provider"], title: row["title"],
             about: row["about"],
             terms: ServiceTerms(
-                rhythm: ServiceRhythm(rawValue: row["rhythm"]) ?? .once, from: row["offered_from"], until: row["offered_until"]),
+                rhythm: ServiceRhythm(rawValue: row["rhythm"]) ?? .once, from: row["offered_from"], until: row["offered_until"],
+                holidaysPaidFrom: row["holidays_paid_from"]),
             places: row["places"], audience: ServiceAudience(grades: row["grades"], classes: row["classes"]), isClosed: row["is_closed"],
             prices: zip(row["price_days", as: [Day].self], row["prices", as: [Money].self]).map { PaidService.Price(from: $0, price: $1) },
-            subscribers: row["subscribers"], isOfContract: row["is_of_contract"])
+            subscribers: row["subscribers"], isOfContract: row["is_of_contract"],
+            calendar: row["calendar", as: JSON<SchoolDaysChanged>?.self].map { SchoolDays($0.value) } ?? SchoolDays())
     }
 }
 
@@ -194,7 +209,8 @@ extension Transaction {
             """
             select s.id, s.school_id, s.provider_id, p.name as provider, s.title, s.about, s.rhythm, s.offered_from, s.offered_until,
                 s.places, s.grades, s.classes, s.closed_at is not null as is_closed, coalesce(w.days, '{}') as price_days,
-                coalesce(w.prices, '{}') as prices, s.contract_id is not null as is_of_contract,
+                coalesce(w.prices, '{}') as prices, s.contract_id is not null as is_of_contract, s.holidays_paid_from,
+                case when s.rhythm = 'month' then \(Directory.calendar(ofSchool: "s.school_id")) end as calendar,
                 (select count(*) from subscription b where b.service_id = s.id and (b.ends_on is null or b.ends_on >= \(day))) as subscribers
             from paid_service s
             join provider p on p.account_id = s.provider_id

@@ -111,8 +111,16 @@ extension ServicePage {
         } else if let first = service.next(after: today, startsOn: startsOn) {
             lines.append(visit.tr("Nothing is charged now. %@ is charged on %@.", visit.money(first.amount), visit.date(first.first)))
         }
-        if service.rhythm == .month, startsOn <= today, let next = service.next(after: today, startsOn: startsOn) {
+        if service.rhythm == .month, startsOn <= today, period != nil || isPaid,
+            let next = service.next(after: today, startsOn: startsOn)
+        {
             lines.append(visit.tr("Then %@ on %@, and so on every month until you unsubscribe.", visit.money(next.amount), visit.date(next.first)))
+        }
+        if service.rhythm == .month {
+            lines.append(
+                service.terms.holidaysPaidFrom == nil
+                    ? visit.tr("Months without school days are not charged.")
+                    : visit.tr("Months without school days are charged too."))
         }
         if now > reading.account.available {
             lines.append(

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -23,6 +24,17 @@ struct ServiceTerms: Equatable {
     let from: Day
     /// The last day, included.
     let until: Day?
+    /// From this day on, months without school days are charged too; nil if they are not.
+    var holidaysPaidFrom: Day?
+
+    /// Whether it begins and ends within one summer, and so is meant for the holidays.
+    var isOfSummer: Bool { (6...8).contains(from.month) && until?.year == from.year && (until?.month ?? 9) <= 8 }
+
+    /// Whether a period is not owed, because it is a month in which the school does not teach.
+    func rests(in period: ServicePeriod, by calendar: SchoolDays) -> Bool {
+        guard rhythm == .month, holidaysPaidFrom.map({ $0 > period.last }) ?? true else { return false }
+        return !calendar.teaches(in: Month(of: period.first))
+    }
 
     /// The period in which a day lies; nil when nothing is owed for that day by the calendar, or for a visit on it.
     ///
@@ -59,6 +71,19 @@ struct ServiceTerms: Equatable {
     /// A part of a month costs its share by days, rounded down to kopecks, and never nothing.
     static func share(of price: Money, days: Int, of length: Int) -> Money {
         days >= length ? price : max(Money(kopecks: price.kopecks * Int64(days) / Int64(length)), Money(kopecks: 1))
+    }
+}
+
+extension SchoolDays {
+    /// Stands for a class that has no school days of its own.
+    private static let anyClass: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
+
+    /// Whether a month has a school day for the whole school; where the calendar is silent, June to August have none.
+    func teaches(in month: Month) -> Bool {
+        (0..<month.length).contains { offset in
+            let day: Day = month.first + offset
+            return byCalendar(day, for: Self.anyClass) ?? !(6...8).contains(day.month)
+        }
     }
 }
 

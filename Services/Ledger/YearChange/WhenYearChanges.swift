@@ -36,10 +36,13 @@ enum WhenYearChanges {
             if application > 0, followed != application { try services.carry(in: tx) }
             // A later version of the same application may decide about a pupil who awaited an examination.
             if application > 0, followed != application || !heard.isRepublished { try services.endSubscriptions(in: tx, outbox, at: now) }
+            let isWatched: Bool = !change.ended && (application > 0 || change.state == .scheduled)
+            let watched: Day? = isWatched ? PublishNewYearServices.autumn(from: day) + 30 : nil
             try tx.execute(
                 """
                 update year_change set version = \(heard.version), is_pending = \(application == 0 && !change.ended), day = \(change.day),
-                    application = \(application), first_applied_at = \(application > 0 ? appliedAt : firstApplied)
+                    application = \(application), first_applied_at = \(application > 0 ? appliedAt : firstApplied),
+                    plan = \(JSON(change)), watched_until = \(watched), counted_at = null
                 where id = \(id)
                 """)
         }

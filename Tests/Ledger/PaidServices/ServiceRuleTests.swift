@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -8,6 +9,26 @@ import Testing
 
 @Suite("Periods of a paid service") struct ServiceRuleTests {
     private func day(_ iso: String) -> Day { Day(iso) ?? Day(daysSince1970: 0) }
+
+    @Test("ID-35: the calendar says which months are taught, and June to August are not where it is silent")
+    func taughtMonths() {
+        let calendar: SchoolDays = SchoolDays(
+            SchoolDaysChanged(
+                schoolID: .v7(), version: 1,
+                terms: [
+                    TermDays(first: day("2026-09-01"), last: day("2026-12-29")),
+                    TermDays(first: day("2027-02-01"), last: day("2027-06-02")),
+                ], classDays: [DaysOfClasses(classIDs: [.v7()], days: [day("2027-07-05")])]))
+        func untaught(_ calendar: SchoolDays) -> [String] {
+            let months: Set<String> = Set(
+                (0..<730).map { Month(of: day("2026-09-01") + $0) }.filter { !calendar.teaches(in: $0) }.map(\.iso))
+            return months.sorted()
+        }
+        #expect(untaught(calendar) == ["2027-01", "2027-07", "2027-08", "2028-06", "2028-07", "2028-08"])
+        #expect(untaught(SchoolDays()) == ["2027-06", "2027-07", "2027-08", "2028-06", "2028-07", "2028-08"])
+        #expect(terms(.month, "2027-06-01", "2027-08-31").isOfSummer)
+        #expect(!terms(.month, "2027-06-01").isOfSummer && !terms(.month, "2027-06-01", "2028-06-30").isOfSummer)
+    }
 
     private func terms(_ rhythm: ServiceRhythm, _ from: String = "2026-09-01", _ until: String? = nil) -> ServiceTerms {
         ServiceTerms(rhythm: rhythm, from: day(from), until: until.map(day))

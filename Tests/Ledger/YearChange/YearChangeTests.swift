@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Logging
 import Messaging
 import Postgres
 import Service
@@ -51,7 +52,8 @@ private struct ChangingSchool: Sendable {
             for (place, id) in services.enumerated() {
                 try OfferService(
                     id: id, school: school.school, provider: "Школа", title: "Услуга \(place)", about: "",
-                    terms: .init(rhythm: .month, from: first, until: nil), price: .roubles(310), places: nil, audience: audiences[place],
+                    terms: .init(rhythm: .month, from: first, until: nil, holidaysPaidFrom: first),
+                    price: .roubles(310), places: nil, audience: audiences[place],
                     by: school.accountant
                 ).run(in: tx, at: august)
             }
@@ -185,6 +187,62 @@ private struct ChangingSchool: Sendable {
         #expect(try await year.movements() == books, "seed \(seed)")
         #expect(try await year.school.said().contains(LedgerFollowedYear.name))
         #expect(try await year.school.firstDifference() == nil)
+    }
+
+    @Test("MV-13: what will end and what goes on is said ahead, once, and the day changes nothing of it")
+    func toldAhead() async throws {
+        try await year.open()
+        let school: SchoolOfTests = year.school
+        let first: Date = try ChangingSchool.noon("2027-09-01")
+        let round: PublishNewYearServices = PublishNewYearServices(
+            database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        func told() async throws -> Set<ChildServicesChange> {
+            try await Set(
+                school.database.read { try PublishNewYearServices.told(after: nil, limit: 9, in: $0) }
+                    .flatMap(\.children))
+        }
+        let scheduled: YearChangeChanged = YearChangeChanged(
+            changeID: year.change, version: 2, schoolID: school.school, year: 2026, state: .scheduled,
+            day: Day("2027-09-01"), classes: year.moves.map { ClassStep(fromClassID: $0.from, toClassID: $0.to) },
+            coming: ComingPlaces(pupils: year.moves.map { ComingPlaces.Place(personID: $0.child, classID: $0.to) }))
+        let expected: Set<ChildServicesChange> = [
+            ChildServicesChange(personID: school.egor, ending: ["Услуга 1"], continuing: ["Услуга 0"]),
+            ChildServicesChange(personID: school.timur, continuing: ["Услуга 0", "Услуга 2"]),
+        ]
+        try await year.hear(scheduled, at: first - 86_400)
+        #expect(try await round.tell(at: first - 86_400) == 1)
+        #expect(try await round.tell(at: first - 3_600) == 0)
+        #expect(try await told() == expected)
+        try await year.turn(version: 3, .applied, times: 1, at: first)
+        #expect(try await round.tell(at: first) == 1)
+        #expect(try await told() == expected)
+    }
+
+    @Test("ID-35: a month without school days is not charged, and ticking it begins with the next month")
+    func holidays() async throws {
+        try await year.open()
+        let school: SchoolOfTests = year.school
+        func set(_ isPaid: Bool, on day: String) async throws {
+            let now: Date = try ChangingSchool.noon(day)
+            let terms: ChangeTerms = ChangeTerms(
+                service: year.services[0], school: school.school, about: "", until: nil, places: nil,
+                audience: ServiceAudience(grades: [], classes: []), isPaidInHolidays: isPaid)
+            try await school.database.transaction { try terms.run(in: $0, at: now) }
+        }
+        func charge(on days: String...) async throws {
+            for day in days {
+                _ = try await ChargeSubscriptions.bringUpToDate(
+                    school.database, school.outbox, at: ChangingSchool.noon(day))
+            }
+        }
+        try await set(false, on: "2028-05-01")
+        try await charge(on: "2028-05-02", "2028-06-01", "2028-07-03")
+        try await set(true, on: "2028-07-04")
+        try await charge(on: "2028-07-05", "2028-08-01")
+        let months: [String] = try await school.database.rows(
+            "select distinct period from service_due where service_id = \(year.services[0]) order by 1",
+            as: String.self)
+        #expect(months == ["2027-08", "2028-05", "2028-08"])
     }
 
     @Test("MV-13: September waits for the change, and a graduate pays and gets nothing, also if it is undone for an hour")

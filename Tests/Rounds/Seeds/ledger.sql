@@ -13,6 +13,13 @@ select put('subsidy', 'id', own(2)::text, 'amount', '700', 'every', 'schoolDay',
 -- served: count(*) = 0 from subsidy_review where subsidy_id = own()
 select put('subsidy_review');
 
+-- round PublishNewYearServices fails in year_change
+-- served: told ->> 'version' = '1' from year_change where id = own()
+select put('year_change', 'watched_until', '2199-01-01',
+    'plan', jsonb_build_object('changeID', own(), 'version', 1, 'schoolID', own(), 'year', 2026,
+    'state', 'applied', 'timesApplied', 1, 'day', '2026-11-27', 'classes', '[]'::jsonb, 'pupils', '[]'::jsonb,
+    'ended', false)::text);
+
 -- round ChargeSubscriptions fails in service_due
 -- served: balance = 700 from meals_account where person_id = own()
 select put('account', 'id', own(2)::text, 'kind', 'provider'), put('provider', 'account_id', own(2)::text);
