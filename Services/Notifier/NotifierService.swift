@@ -33,7 +33,7 @@ import Web
             ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(database: parts.database, logger: parts.logger),
             SendPings(parts), SendErrands(parts), CountDownProlongations(database: parts.database, logger: parts.logger),
             CountDownNominals(database: parts.database, logger: parts.logger), SweepNotices(parts),
-            TellOfUnusualDays(database: parts.database, logger: parts.logger),
+            TellOfUnusualDays(database: parts.database, logger: parts.logger), TellOfNewYear(parts),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }
         // Nobody who waits for a way in stands behind the evening's letters.

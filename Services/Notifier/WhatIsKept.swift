@@ -48,6 +48,9 @@ enum WhatIsKept {
         KeptTable(
             "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in"],
             owner: "person_id", .deleted),
+        // Copies of what the family's notices say.
+        KeptTable("new_year_fact", about: ["child_id"], hides: ["news"], owner: "child_id", .deleted),
+        KeptTable("new_year_letter", about: ["person_id", "child_id"], hides: ["news"], owner: "person_id", .deleted),
         KeptTable("mailed", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("returned_address", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("unclear_return", about: ["person_id"], owner: "person_id", .deleted),

@@ -37,7 +37,28 @@ enum WaitsAtWork {
         let roles = try Directory.roles(of: visit.viewer.personID, in: tx)
         guard !roles.isEmpty else { return [] }
         return try ErrandLine.all(for: visit, catalogue, in: tx) + notes(visit, in: tx) + transfers(visit, catalogue, in: tx)
-            + appeals(visit, roles, in: tx) + books(visit, catalogue, in: tx)
+            + appeals(visit, roles, in: tx) + books(visit, catalogue, in: tx) + comingClasses(visit, roles, in: tx)
+    }
+
+    /// Returns a line for each class that the user will lead after a scheduled change of year, with its meal request.
+    private static func comingClasses(_ visit: Visit, _ roles: [RoleHeld], in tx: borrowing Transaction) throws
+        -> [WaitsForReader]
+    {
+        // The rest of the year is spared the statement.
+        guard (5...10).contains(visit.today.month) else { return [] }
+        var led: [UUID] = []
+        for school in roles.map(\.schoolID).withoutRepeats {
+            guard let own = try Directory.comingYear(at: school, in: tx)?.classes(ledBy: visit.viewer.personID),
+                !own.isEmpty, try ConnectedModules.of([school], in: tx)[school]?.has(.canteen) != false
+            else { continue }
+            led += own
+        }
+        return try Directory.classes(led, in: tx).map { one in
+            WaitsForReader(
+                text: visit.tr("You will lead %@: its meals can be ordered ahead", one.name.text),
+                action: visit.tr("Open the request"),
+                address: Routes.address("/canteen/coming-classes/{class}/meals", one.id))
+        }
     }
 
     /// Returns a line for each of a class teacher's classes with unconfirmed absence notes (JR-18).

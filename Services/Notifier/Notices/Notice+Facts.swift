@@ -47,6 +47,8 @@ extension Notice {
         case transfer(TransferState, destination: String, firstDay: Day?)
         /// A certificate of study that the family ordered can be collected.
         case studyCertificateReady
+        /// What changes for the child in the new school year, as far as it belongs to the notice's topic.
+        case newYear(NewYearNews)
         case loanReminder(LoanReminder, title: String, dueOn: Day)
         /// The state of a pupil's sign-up for a course; an offered place waits for his answer until `answerBy`.
         case course(CourseState, title: String, answerBy: Date?)
@@ -77,7 +79,7 @@ extension Notice {
             case .movement, .recount: .movement
             case .lowBalance: .lowBalance
             case .service, .documentEnds, .mealChangedByPupil: .service
-            case .transfer, .studyCertificateReady: .transfer
+            case .transfer, .studyCertificateReady, .newYear: .transfer
             case .loanReminder: .loan
             case .course: .course
             case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: .enrolment

@@ -61,6 +61,7 @@ struct StoredFacts: Codable, Sendable {
     private var since: Day?
     private var isStanding: Bool?
     private var isWanted: Bool?
+    private var newYear: NewYearNews?
 
     // MARK: - Writing
 
@@ -106,6 +107,7 @@ struct StoredFacts: Codable, Sendable {
         case .documentEnds(let title, let lastDay): (category, until) = (title, lastDay)
         case .transfer(let state, let destination, let firstDay): (value, place, movedOn) = (state.rawValue, destination, firstDay)
         case .studyCertificateReady: value = "studyCertificate"
+        case .newYear(let news): newYear = news
         case .loanReminder(let reminder, let title, let dueOn): (value, text, until) = (reminder.rawValue, title, dueOn)
         case .course(let state, let title, let answerBy): (value, text, self.answerBy) = (state.rawValue, title, answerBy)
         case .enrolment(let state, let programme, let objectionUntil): (value, text, until) = (state.rawValue, programme, objectionUntil)
@@ -205,6 +207,7 @@ struct StoredFacts: Codable, Sendable {
                 meal: required(meal), day: required(until), isStanding: required(isStanding),
                 isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
+        case .transfer where newYear != nil: try .newYear(required(newYear))
         case .transfer where value == "studyCertificate": .studyCertificateReady
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)
         case .loan: try .loanReminder(state(), title: required(text), dueOn: required(until))
@@ -315,6 +318,14 @@ extension StoredFacts {
     static let isEndingDocument: SQL = "(kind = 'service' and facts ->> 'category' is not null)"
 
     static let isShrinkingCertificate: SQL = "(kind = 'enrolment' and facts ->> 'below' is not null)"
+
+    /// Removes a class teacher's name from the notices of the new year.
+    static func eraseClassTeacher(_ person: UUID) -> SQL {
+        """
+        update notice set facts = facts #- array['newYear', 'teachers', \(person.text)::text]
+        where kind = 'transfer' and facts #> array['newYear', 'teachers', \(person.text)::text] is not null
+        """
+    }
 
     /// Removes the teachers' initials that earlier versions stored in `by`. In a discrepancy that key is a time, and stays.
     static let eraseTeachersNames: SQL =

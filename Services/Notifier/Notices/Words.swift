@@ -73,8 +73,10 @@ struct Words: Sendable {
         case .service(let news, let title): return service(news, title)
         case .documentEnds(_, let lastDay):
             return tr("The document for free meals is valid until %@: bring a new one to the school", format.date(lastDay))
+                + ". " + tr("Without it, orders for these meals end")
         case .transfer(let state, let destination, let firstDay): return transfer(state, to: destination, from: firstDay)
         case .studyCertificateReady: return tr("The certificate of study is ready: collect it from the secretary")
+        case .newYear(let news): return sentences(news).joined(separator: ". ")
         case .loanReminder(.overdue, let title, let dueOn): return tr("«%@» was due back at the library on %@", title, format.date(dueOn))
         case .loanReminder(.soon, let title, let dueOn): return tr("«%@» is due back at the library by %@", title, format.date(dueOn))
         case .course(let state, let title, let answerBy): return course(state, title, answerBy: answerBy)

@@ -95,7 +95,7 @@ struct MatterSorter {
         case .loanReminder(.overdue, _, _), .course(.offered, _, _), .certificate(.splitWaits): return .answer
         case .documentEnds(_, let until), .prolongationReminder(_, let until), .enrolment(.prolonged, _, let until?):
             return until >= today ? .answer : .other
-        case .transfer, .course, .enrolment, .certificate(.requestDeclined), .certificate(.reserveRefused):
+        case .transfer, .newYear, .course, .enrolment, .certificate(.requestDeclined), .certificate(.reserveRefused):
             return .place
         case .mealsCancelled, .refund, .movement, .recount, .service, .loanReminder, .shrinkingCertificate, .certificate:
             return .other
@@ -123,6 +123,7 @@ struct MatterSorter {
         case .complaintAnswer: return words.tr("the canteen has answered")
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
         case .studyCertificateReady: return words.tr("the certificate of study is ready")
+        case .newYear: return words.tr("the new school year")
         case .documentEnds: return words.tr("the document for free meals ends")
         case .certificate(.splitWaits): return words.tr("the contract waits for your yes")
         default:

@@ -7,14 +7,18 @@ import Postgres
 
 /// Readdresses a class's announcements and staff notices to its people at a change of year (MV-12, MV-13).
 ///
-/// They never reach the pupils and teacher who inherit the class's name. Nobody is notified of the change itself.
+/// They never reach the pupils and teacher who inherit the class's name. ``TellOfNewYear`` tells of the change itself.
 enum WhenYearChanges {
-    static let hearing = Hearing(queue: "notifier.years", [.each(YearChangeChanged.self) { try react(to: $0, in: $1, $2) }])
+    static let hearing = Hearing(
+        queue: "notifier.years",
+        [.each(YearChangeChanged.self) { try react(to: $0, in: $1, $2) }] + NewYearSource.subscriptions)
 
     static func react(to heard: Received<YearChangeChanged>, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         try Directory.noteComingYear(heard, in: tx)
-        guard try follow(heard, in: tx), let part = try Directory.answer(to: heard, in: tx) else { return }
-        try outbox.publish(NotifierFollowedYear(part: part), in: tx)
+        guard try follow(heard, in: tx) else { return }
+        let part: YearPart? = try Directory.answer(to: heard, in: tx)
+        try NewYearPlan.remember(heard, in: tx)
+        if let part { try outbox.publish(NotifierFollowedYear(part: part), in: tx) }
     }
 
     /// Readdresses announcements and notices when a change is applied or undone.
@@ -116,8 +120,11 @@ enum WhenYearChanges {
             """)
     }
 
-    /// Removes an erased pupil from the audiences that name the pupil.
+    /// Removes an erased pupil from the audiences that name the pupil, and an erased teacher from the news.
     static func forget(_ person: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(StoredFacts.eraseClassTeacher(person))
+        let teacher: [String] = ["teachers", person.text]
+        try tx.execute("update new_year_letter set news = news #- \(teacher) where news #> \(teacher) is not null")
         for key in [Audience(.guardians, person).key, Audience(.pupils, person).key] {
             try tx.execute("update announcement set audiences = array_remove(audiences, \(key)) where audiences && \([key])")
             try tx.execute("update class_word set audiences = array_remove(audiences, \(key)) where audiences && \([key])")

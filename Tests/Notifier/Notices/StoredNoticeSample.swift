@@ -119,6 +119,12 @@ struct StoredNoticeSample: Sendable {
 
     private static let ofPlaces: [Self] = [
         Self("transfer", #"{"value": "studyCertificate"}"#, .studyCertificateReady),
+        Self(
+            "transfer",
+            #"""
+            {"newYear": {"className": "5А", "teachers": {}, "debts": [], "noLongerFree": [], "newlyFree": [],
+            "orderedAsPaid": [], "endingServices": [], "continuingServices": []}}
+            """#, .newYear(NewYearNews(className: "5А"))),
         Self("transfer", #"{"place": "7 «А»", "value": "asked"}"#, .transfer(.asked, destination: "7 «А»", firstDay: nil)),
         Self(
             "transfer", #"{"place": "7 «А»", "value": "confirmed", "movedOn": "2026-12-26"}"#,

@@ -20,6 +20,13 @@ select put('contact', 'language', 'ru'), put('digest_due');
 -- served: count(*) = 1 from unusual_days_told where school_id = own()
 select put('school_hours');
 
+-- round TellOfNewYear fails in year_change
+-- served: looked_at is not null from year_change where id = own()
+select put('year_change', 'watched_until', '2199-01-01', 'heard_at', '2020-01-15',
+    'plan', jsonb_build_object('changeID', own(), 'version', 1, 'schoolID', own(), 'year', 2026,
+    'state', 'applied', 'timesApplied', 1, 'day', '2026-11-27', 'classes', '[]'::jsonb, 'pupils', '[]'::jsonb,
+    'ended', false)::text);
+
 -- round CountDownNominals fails in notice
 -- served: count(*) = 1 from notice where child_id = own()
 select put('child_certificate', 'year', '2026', 'is_shrinking', 'true', 'nominal_kopecks', '1200000');
