@@ -35,8 +35,11 @@ struct ComingRations: Sendable {
         }
         for case (let to?, let into) in Dictionary(grouping: steps.filter { $0.fromClassID != nil }, by: \.toClassID) {
             // Classes that are joined bring a ration only if all of them had it.
-            guard let ration = ofChildren(into.first?.fromClassID), into.allSatisfy({ ofChildren($0.fromClassID) == ration }),
-                !into.contains(where: { isOutgrown(ration, from: $0.fromClassID.flatMap { grades[$0] }, to: grades[to]) })
+            guard let ration = ofChildren(into.first?.fromClassID),
+                into.allSatisfy({ ofChildren($0.fromClassID) == ration }),
+                !into.contains(where: {
+                    isOutgrown(ration, from: $0.fromClassID.flatMap { grades[$0] }, to: grades[to])
+                })
             else { continue }
             after[to] = ServedRation(ration: ration, shift: chosen[to]?.shift ?? "")
         }

@@ -80,7 +80,7 @@ extension ClassMealsPage {
 
     static let query = Query()
 
-    /// - Parameter isComing: whether it is asked for by the route of a coming class, which has no day before the change.
+    /// - Parameter isComing: whether the route is that of a coming class, which has no day before the change.
     init(
         for visit: Visit, _ database: Database, isComing: Bool = false, errors: FieldErrors = FieldErrors()
     ) async throws {

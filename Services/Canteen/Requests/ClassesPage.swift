@@ -72,8 +72,8 @@ extension ClassesPage {
             read.areLedLater && classes.isEmpty
             ? RequestAhead.otherPupils(visit)
             : read.places.isDayOff
-            ? .dayOff(visit)
-            : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+                ? .dayOff(visit)
+                : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
     }
 
     /// The address of the user's only class, to redirect to; nil unless there is exactly one.

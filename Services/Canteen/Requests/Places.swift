@@ -108,7 +108,8 @@ struct Places: Sendable {
         let rest = try Directory.childrenBySurname(then.filter { unchanged[$0.key] == nil }.flatMap(\.value), in: tx)
             .filter { coming == nil || !$0.hasLeft && $0.schoolID == school }
         let byClass = unchanged.merging(Dictionary(grouping: rest) { classOf[$0.id]?.id }) { $1 }
-        let children = classes.flatMap { byClass[$0.id] ?? [] }
+        let children =
+            classes.flatMap { byClass[$0.id] ?? [] }
             + others.filter { classOf[$0.id] == nil && !leavers.contains($0.id) }
         try self.init(of: children, classes: classOf, school: school, on: day, in: tx)
     }

@@ -58,31 +58,31 @@ struct YearReview: Sendable {
     private static func counts(of changed: ChangedYear, at school: UUID, in classes: [UUID]) -> SQL {
         let days: NewYearDays = NewYearDays(from: changed.day)
         return """
-        with free as materialized (
-            select e.person_id, m.meal, max(e.until_on) as last_on
-            from entitled e cross join unnest(e.category_meals) as m (meal)
-            where e.school_id = \(school) and e.kind <> 'home' and e.from_on <= \(days.lessons)
-            group by e.person_id, m.meal
-        )
-        select p.class_id, noted.what, count(distinct noted.person_id) as children
-        from (
-            select person_id, 'begun' as what from meal_wish
-            where school_id = \(school) and is_standing and is_wanted and from_on >= \(changed.day)
-                and said_by = \(changed.id)
-            union all
-            select f.person_id, case w.side when 'class' then 'ended' else 'family' end from free f
-            cross join lateral (
-                select distinct on (side) side, is_wanted, from_on from meal_wish
-                where person_id = f.person_id and meal = f.meal and is_standing and school_id = \(school)
-                    and not is_dormant and said_by <> \(changed.id)
-                order by side, from_on desc
-            ) w
-            where f.last_on between \(days.spring) and \(days.lessons - 1) and w.is_wanted and w.from_on <= f.last_on
-            union all
-            select person_id, 'ration' from outgrown_ration where change_id = \(changed.id)
-        ) noted join \(Directory.pupilsInClasses) p on p.person_id = noted.person_id
-        where p.class_id = any(\(classes)) group by p.class_id, noted.what
-        """
+            with free as materialized (
+                select e.person_id, m.meal, max(e.until_on) as last_on
+                from entitled e cross join unnest(e.category_meals) as m (meal)
+                where e.school_id = \(school) and e.kind <> 'home' and e.from_on <= \(days.lessons)
+                group by e.person_id, m.meal
+            )
+            select p.class_id, noted.what, count(distinct noted.person_id) as children
+            from (
+                select person_id, 'begun' as what from meal_wish
+                where school_id = \(school) and is_standing and is_wanted and from_on >= \(changed.day)
+                    and said_by = \(changed.id)
+                union all
+                select f.person_id, case w.side when 'class' then 'ended' else 'family' end from free f
+                cross join lateral (
+                    select distinct on (side) side, is_wanted, from_on from meal_wish
+                    where person_id = f.person_id and meal = f.meal and is_standing and school_id = \(school)
+                        and not is_dormant and said_by <> \(changed.id)
+                    order by side, from_on desc
+                ) w
+                where f.last_on between \(days.spring) and \(days.lessons - 1) and w.is_wanted and w.from_on <= f.last_on
+                union all
+                select person_id, 'ration' from outgrown_ration where change_id = \(changed.id)
+            ) noted join \(Directory.pupilsInClasses) p on p.person_id = noted.person_id
+            where p.class_id = any(\(classes)) group by p.class_id, noted.what
+            """
     }
 }
 
@@ -101,7 +101,8 @@ extension YearReview.OfClass {
             ofRation,
             requestsEnded == 0
                 ? nil : visit.tr("A free meal has ended, and the class's standing request with it (children: %@).", requestsEnded),
-            familyOrders == 0 ? nil : visit.tr("Families' own orders for a free meal have ended (children: %@).", familyOrders),
+            familyOrders == 0
+                ? nil : visit.tr("Families' own orders for a free meal have ended (children: %@).", familyOrders),
             requestsBegun == 0 ? nil : visit.tr("A standing request for a free meal has begun (children: %@).", requestsBegun),
             ownRationsEnded == 0 ? nil : visit.tr("An own ration for the former grade has ended (children: %@).", ownRationsEnded),
         ].compactMap(\.self)

@@ -88,8 +88,8 @@ extension PaidService: Record {
             id: row["id"], schoolID: row["school_id"], providerID: row["provider_id"], provider: row["provider"], title: row["title"],
             about: row["about"],
             terms: ServiceTerms(
-                rhythm: ServiceRhythm(rawValue: row["rhythm"]) ?? .once, from: row["offered_from"], until: row["offered_until"],
-                holidaysPaidFrom: row["holidays_paid_from"]),
+                rhythm: ServiceRhythm(rawValue: row["rhythm"]) ?? .once, from: row["offered_from"],
+                until: row["offered_until"], holidaysPaidFrom: row["holidays_paid_from"]),
             places: row["places"], audience: ServiceAudience(grades: row["grades"], classes: row["classes"]), isClosed: row["is_closed"],
             prices: zip(row["price_days", as: [Day].self], row["prices", as: [Money].self]).map { PaidService.Price(from: $0, price: $1) },
             subscribers: row["subscribers"], isOfContract: row["is_of_contract"],
