@@ -38,7 +38,8 @@ struct ComingClass: Sendable {
     static let subject: RouteSubject = .resolved { visit, tx in
         guard let coming = try read(visit.uuid("class"), in: tx) else { return nil }
         let viewer: UUID = visit.viewer.personID
-        if try SchoolsOf.keeper(viewer, [.curator], in: tx).contains(coming.schoolID) { return .school(coming.schoolID) }
+        let curated: [UUID] = try SchoolsOf.keeper(viewer, [.curator], in: tx)
+        if curated.contains(coming.schoolID) { return .school(coming.schoolID) }
         // Until the day his roles may reach no further than another class.
         return coming.teachers.contains(viewer) ? .anySchool : nil
     }

@@ -38,7 +38,8 @@ enum InvitationProgress {
             """, as: UUID.self, String.self, Bool.self)
         var found: [SchoolClass]?
         for (school, name, isCurator) in schools {
-            let own = try ComingClass.all(at: school, in: transaction).filter { isCurator || $0.teachers.contains(viewer) }
+            let all: [ComingClass] = try ComingClass.all(at: school, in: transaction)
+            let own: [ComingClass] = all.filter { isCurator || $0.teachers.contains(viewer) }
             guard !own.isEmpty else { continue }
             let people: [ClassPerson] = try ClassPeople.read(
                 newcomers: own.flatMap(\.newcomers), now: Date(timeIntervalSince1970: 0), in: transaction)

@@ -66,7 +66,8 @@ struct InvitationRoutes: Sendable {
         book.page(path, .inviteNewcomers, about: ComingClass.subject) { try await newcomersPage($0) }
         book.post(path, .inviteNewcomers, about: ComingClass.subject) { visit in
             let heading: String = try await newcomersPage(visit).heading
-            return try await sheets(visit, .newcomers(of: visit.uuid("class")), kinds: [.pupil, .guardian], heading: heading)
+            let id: UUID = try visit.uuid("class")
+            return try await sheets(visit, .newcomers(of: id), kinds: [.pupil, .guardian], heading: heading)
         }
         book.post(path + "/{invitation}/revocation", .inviteNewcomers, about: ComingClass.subject) { visit in
             let classID: UUID = try visit.uuid("class")

@@ -90,7 +90,8 @@ struct NewOrderPage: Page {
             inputs.line.paper.number, hint: visit.tr("Without a number the movement is made all the same, and waits for one."))
         let papers = [number, form.field(inputs.line.paper.day, visit.today)] + council
         (self.fields, self.papers) = isChoosing ? ([], []) : (fields, papers)
-        (isPromotion, isConditional) = (kind == .promotion || kind == .leaving && !council.isEmpty, reader[inputs.isConditional] ?? false)
+        isPromotion = kind == .promotion || kind == .leaving && !council.isEmpty
+        isConditional = reader[inputs.isConditional] ?? false
         refusal = namesakes == nil ? form.errors.withoutField(among: isChoosing ? [] : fields + papers) : nil
     }
 

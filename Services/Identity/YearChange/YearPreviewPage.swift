@@ -62,7 +62,8 @@ struct YearPreviewPage: Page {
             return SchoolClass(name: row.name.compact, before: row.before, after: row.after, teacher: teachers.joined(separator: ", "))
         }
         let shared: [String] = (desk.plan?.doublyLed ?? []).map { teacher, led in
-            visit.tr("%@ would lead several classes: %@.", names[teacher] ?? "", led.map(\.compact).joined(separator: ", "))
+            let listed: String = led.map(\.compact).joined(separator: ", ")
+            return visit.tr("%@ would lead several classes: %@.", names[teacher] ?? "", listed)
         }
         warnings = desk.plan == nil ? [] : Self.warnings(desk, doubts, visit) + shared
         teachers =

@@ -88,11 +88,17 @@ struct LessonMaterial: Sendable {
         self.homework = homework
         self.taught = taught
         comingGroups = try published.groupsAfterTurn(of: children, in: tx)
+        tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, summer, in: tx)
+    }
+
+    private static func tasks(
+        of ids: [UUID], after day: Day, isTheirs: SQL, _ summer: SummerHomework, in tx: borrowing Transaction
+    ) throws -> [Task] {
         let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
         let isComing: SQL = "not ended and \(isDue)"
         let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', '[]'"
         // A lesson's homework for a named day is a task like those beside it.
-        tasks = try tx.records(
+        return try tx.records(
             """
             select id, coalesce(group_id, class_id) as group_or_class, subject, body, due_on, is_for_all,
                 array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))) as pupils, files

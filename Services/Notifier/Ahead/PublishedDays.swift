@@ -28,14 +28,14 @@ struct PublishedDays: Sendable {
     }
 
     /// Where a scheduled change of year takes a child.
-    struct Turn: Sendable, Codable {
+    struct NextPlace: Sendable, Codable {
         let day: Day
         /// Nil for a child who leaves.
         let classID: UUID?
     }
 
     private enum Row: Sendable {
-        case turn(Turn)
+        case turn(NextPlace)
         case day(ClassDay)
         case calendar(SchoolDaysChanged)
         case hours(Hours)
@@ -50,7 +50,7 @@ struct PublishedDays: Sendable {
     /// By child.
     private(set) var notes: [UUID: [AbsenceNote]] = [:]
     /// By child.
-    private(set) var turns: [UUID: Turn] = [:]
+    private(set) var turns: [UUID: NextPlace] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
 
@@ -103,7 +103,7 @@ struct PublishedDays: Sendable {
             let read: Row =
                 switch try row["part", as: String.self] {
                 case "day": try .day(row["body", as: JSON<ClassDay>.self].value)
-                case "turn": try .turn(row["body", as: JSON<Turn>.self].value)
+                case "turn": try .turn(row["body", as: JSON<NextPlace>.self].value)
                 case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
                 case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
                 case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
@@ -133,14 +133,14 @@ struct PublishedDays: Sendable {
 
     /// Returns the children's subgroups in their next class, for those whose old class has no lessons left.
     func groupsAfterTurn(of children: [ChildRecord], in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
-        var waiting: [UUID: Turn] = [:]
+        var waiting: [UUID: NextPlace] = [:]
         for child in children {
             guard let turn = turns[child.id] else { continue }
             let isOver: Bool = days(of: child.id, in: child.classID).allSatisfy { $0.day >= turn.day || $0.lessons.isEmpty }
             if isOver { waiting[child.id] = turn }
         }
         guard !waiting.isEmpty else { return [:] }
-        let all: [(key: UUID, value: Turn)] = Array(waiting)
+        let all: [(key: UUID, value: NextPlace)] = Array(waiting)
         // `Directory.groups(beside:)` knows only the groups of a pupil's present class.
         let rows: [(UUID, UUID, String)] = try tx.rows(
             """
@@ -157,7 +157,7 @@ struct PublishedDays: Sendable {
     func unusualDays(
         of child: ChildRecord, in home: UUID?, from day: Day, hours: (Day) -> (begins: TimeOfDay, ends: TimeOfDay)?
     ) -> [UnusualDay] {
-        let turn: Turn? = turns[child.id]
+        let turn: NextPlace? = turns[child.id]
         guard let home: UUID = home ?? turn?.classID else { return [] }
         let all: [UnusualDay] = calendar(of: home, at: child.schoolID).unusualDays(from: day, hours: hours)
         guard let turn, turn.classID == nil else { return all }

@@ -61,6 +61,20 @@ import Testing
         }
     }
 
+    @Test("The preview names a teacher with two classes, and its own form mends that") func twoClasses() async throws {
+        try await story { browser, school, id in
+            let place: String = "/identity/schools/\(id.text)/year-change"
+            let teacher: String = try await school.id("S2").text
+            let both: [String: String] = ["teacher-4А": teacher, "teacher-8Б": teacher]
+            #expect(try await browser.post("\(place)/classes", both).status == .seeOther)
+            let named: String = try await browser.get("\(place)/preview").body
+            #expect(named.contains("несколькими классами: 4А, 8Б") && named.contains("name=\"teacher-4А\""))
+            let mended = try await browser.post("\(place)/classes", ["teacher-4А": "", "preview": "yes"])
+            #expect(mended.location == "\(place)/preview")
+            #expect(try await !browser.get("\(place)/preview").body.contains("несколькими классами"))
+        }
+    }
+
     @Test("Newcomers are typed or brought as a list, and nobody is entered before the change") func newcomers() async throws {
         try await story { browser, school, id in
             let place = "/identity/schools/\(id.text)"
