@@ -108,6 +108,14 @@ extension QuestionList {
         for (text, expected) in cases { #expect(try QuestionList.read(text: text).told == [expected]) }
     }
 
+    @Test("a pasted text and a file share the limit of one list") func limit() throws {
+        let text: String = (1...150).map { "Сколько будет \($0) + 0? {=\($0)}" }.joined(separator: "\n\n")
+        var list: QuestionList = try QuestionList.read(text: text)
+        list.append(try QuestionList.read(text: text))
+        #expect(list.questions.count == QuestionList.maximumQuestions && list.refused.count == 100)
+        #expect(list.refused.first?.place == Sentence("Question %@ of the file", "51"))
+    }
+
     @Test("a remark about a further sheet names sheet and row") func sheets() async throws {
         let book = SampleBook([.init("Лес", "Вопрос;Ответ;Баллы\nРаз?;1;1"), .init("Луг", "Вопрос;Ответ;Баллы\nДва?;2;1,5")])
         #expect(try await QuestionList.read(book.xlsx, name: "вопросы.xlsx").said.contains("rounded to whole ones. Rows: 2 («Луг»)."))

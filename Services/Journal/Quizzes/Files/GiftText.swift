@@ -290,7 +290,7 @@ extension QuestionDraft {
     private static func number(_ text: String) -> Decimal? {
         let parts = text.lowercased().split(separator: "e", omittingEmptySubsequences: false).map(String.init)
         guard parts.count <= 2, let exponent = parts.count == 2 ? Int(parts[1]) : 0, (-30...30).contains(exponent) else { return nil }
-        return TypedAnswer(parts[0].hasPrefix(".") ? "0" + parts[0] : parts[0]).number.map {
+        return TypedAnswer(parts[0]).number.map {
             $0 * Decimal(sign: .plus, exponent: exponent, significand: 1)
         }
     }

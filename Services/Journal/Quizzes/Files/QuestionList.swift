@@ -154,9 +154,16 @@ extension QuestionList {
     }
 
     /// Appends another list's questions and report, such as an uploaded file's after the pasted text's.
+    /// Questions beyond the limit of one list are refused.
     mutating func append(_ other: QuestionList) {
-        questions += other.questions
-        pictures.merge(other.pictures) { $1 }
+        let room: Int = max(0, Self.maximumQuestions - questions.count)
+        for question in other.questions.prefix(room) {
+            questions.append(question)
+            pictures[question.id] = other.pictures[question.id]
+        }
+        for (index, question) in other.questions.enumerated().dropFirst(room) {
+            refuse(question.text, at: Sentence("Question %@ of the file", "\(index + 1)"), Self.tooMany)
+        }
         refused += other.refused
         moreRefused += other.moreRefused
         rivals += other.rivals

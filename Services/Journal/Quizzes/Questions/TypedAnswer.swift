@@ -10,6 +10,7 @@ import Kernel
 /// | the shape of an apostrophe or a dash; quotation marks; a full stop at the end | a missing apostrophe, hyphen or comma |
 /// | spaces around signs and units, and between thousands | a space between words or numbers: `не был`, `1 1/2` |
 /// | `3,50` and `3.5`; `½` and `1/2`; `x²` and `x^2`; `×` and `*`; `H₂O` and `H2O` | `1,5` and `1, 5`; `10²` and `102`; `1/2` and `0,5` |
+/// | the zero before a decimal mark: `.6`, `-,6`, `x=.6` | a comma behind a word or a number: `а,6` |
 struct TypedAnswer: Sendable {
     /// The answer in normalized spelling, with the case as it was typed.
     private let characters: [Character]
@@ -21,6 +22,7 @@ struct TypedAnswer: Sendable {
         stresses = Self.stresses(in: plain)
         plain = plain.map { Self.isVowel($0) ? Self.unstressed($0) : $0 }
         if plain.count > 1, plain.last == ".", plain[plain.count - 2] != "." { plain.removeLast() }
+        if plain.last == ",", Self.isDigit(plain.dropLast().last) { plain.removeLast() }
         if plain.count > 2, plain.first == "'", plain.last == "'" { plain = Array(plain.dropFirst().dropLast()) }
         let spelt = Self.withPlainNumbers(plain)
         // A square or cubic metre is written with a plain digit as often as with a raised one.
@@ -118,6 +120,9 @@ extension TypedAnswer {
 extension TypedAnswer {
     private static func isDigit(_ character: Character?) -> Bool { character.map { $0.isASCII && $0.isNumber } ?? false }
 
+    /// The signs behind which a point or a comma begins a number.
+    private static let beforeNumber: Set<Character> = Set("+-*/:^=<>≈±([{;")
+
     /// Normalizes numbers and spaces.
     /// Each number gets one spelling, listed numbers are separated by semicolons, and a space stays only between words
     /// and before a fraction.
@@ -125,7 +130,9 @@ extension TypedAnswer {
         var plain = ""
         var rest = text[...]
         while let next = rest.first {
-            if isDigit(next) {
+            let lacksZero: Bool =
+                ".,".contains(next) && isDigit(rest.dropFirst().first) && plain.last.map(beforeNumber.contains) ?? true
+            if isDigit(next) || lacksZero {
                 plain += number(from: &rest, mayHaveThousands: plain.last != "/" && plain.last != "^")
                 continue
             }
@@ -146,6 +153,7 @@ extension TypedAnswer {
     private static func number(from rest: inout ArraySlice<Character>, mayHaveThousands: Bool) -> String {
         var whole = String(rest.prefix(while: isDigit))
         rest.removeFirst(whole.count)
+        if whole.isEmpty { whole = "0" }
         if mayHaveThousands, whole.count <= 3, whole.first != "0" {
             while rest.first == " ", rest.dropFirst().prefix(while: isDigit).count == 3, rest.dropFirst(4).first != "/" {
                 whole += String(rest.dropFirst().prefix(3))
