@@ -149,10 +149,34 @@ extension FileTimetable {
         }
     }
 
+    @Test("One class's week in blocks by day gets its class from the file's name, or is asked about")
+    func weekOfOneClass() throws {
+        let head: String = "Номер;Название;Кабинет;Учитель"
+        let text: String =
+            "Понедельник\n\(head)\n1;Алгебра;16;Громова А. И.\n2;Физика;15;\nВторник\n\(head)\n1;История;17;"
+        let book: Data = SampleBook(text, merges: ["A1:D1", "A5:D5"]).xlsx
+        for name in ["84-Расписание 5А.xlsx", "расписание_5а.xlsx"] {
+            let named: FileTimetable = try FileTimetable(book, name: name)
+            #expect(named.told == ["5А 1/1 Алгебра <Громова А. И.> [16]", "5А 1/2 Физика [15]", "5А 2/1 История [17]"])
+            #expect(named.said.contains(name))
+        }
+        let unnamed: [String] = try FileTimetable(book, name: "Расписание 5 и 6.xlsx").lessons.flatMap(\.classes)
+        let other: [String] = try read("№;Вторник;Среда\n1;Химия;Право").lessons.flatMap(\.classes)
+        let areAsked: Bool = (unnamed + other).allSatisfy(UnnamedClass.isOne)
+        #expect(areAsked && unnamed.count == 3 && other.count == 2 && Set(unnamed + other).count == 2)
+        let twice: SampleBook = SampleBook([.init("Лист1", text), .init("Лист2", text)])
+        #expect("\(try FileTimetable(twice.xlsx).whyEmpty)".contains("No class was found for «Алгебра»"))
+    }
+
+    @Test("A total and a signature below the grid are neither lessons nor rooms") func sideRows() throws {
+        let file: FileTimetable = try read("День;5А;5Б\nСреда;Химия;Право\nИтого;1;1\n;Директор Ольхова А.И.;")
+        #expect(file.told == ["5А 3/1 Химия", "5Б 3/1 Право"] && file.left.isEmpty)
+        #expect(file.said.contains("It is a total.") && file.said.contains("It is a signature."))
+    }
+
     @Test("A grid without a lesson says what it lacks") func causes() throws {
         let lacks = [
             "№;5А;5Б\n1;Химия;Право": "No day of the week was found for «5А Химия»",
-            "№;Вторник;Среда\n1;Химия;Право": "No class was found for «Химия»",
             "День;№;5А;5Б\nСреда;1;;—": "no subject stands with them",
             "Класс;День;Урок;Предмет\n5А;Ср;после обеда;Химия": "No hour was found for «5А Химия»",
         ]

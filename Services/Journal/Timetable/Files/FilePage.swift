@@ -159,10 +159,12 @@ enum NameFields {
                 )
             case .group: (name.text, visit.tr("a new group"), matched.candidates[name] ?? [])
             }
+        let isUnnamed: Bool = name.kind == .schoolClass && UnnamedClass.isOne(name.text)
         let known = names.said[name] ?? (name.kind == .subject ? name.text : nil)
         let open: [(String, String)] = known == nil ? [(unanswered, visit.tr("choose"))] : []
         return form.field(
-            input(name), known ?? unanswered, among: open + [("", none)] + choices, label: label,
+            input(name), known ?? unanswered, among: open + [("", none)] + choices,
+            label: isUnnamed ? visit.tr("The file names no class. Whose week is it?") : label,
             hint: count.map { visit.trn($0, "%d lesson", "%d lessons") })
     }
 }

@@ -120,6 +120,11 @@ struct FileTimetable: Codable, Sendable, Equatable {
             count += grids.last?.grid?.lessons.count ?? 0
             guard count <= Self.maximumLessons else { throw .tooManyLessons }
         }
+        var ofFile: CellAccount = file.accountOfGrids
+        if count == 0, let week = try Self.weekOfOneClass(in: file, grids, noting: &ofFile) {
+            grids = week
+            count = week.reduce(0) { $0 + ($1.grid?.lessons.count ?? 0) }
+        }
         guard count > 0 else {
             let found = FileColumns(of: file, as: columns)
             let missing = found?.missing ?? []
@@ -132,7 +137,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
             return
         }
         self.init()
-        account = file.accountOfGrids
+        account = ofFile
         for (sheet, grid) in grids {
             guard let grid, !grid.lessons.isEmpty else {
                 account.skip(sheet, why: grid.map { Self(left: $0.left).whyEmpty } ?? Self.noGrid)
@@ -146,6 +151,46 @@ struct FileTimetable: Codable, Sendable, Equatable {
         add(grids.flatMap { $0.grid?.lessons ?? [] }, bells: bells)
         joinWeeks()
         nameParts()
+    }
+
+    /// Reads a file whose lessons all lack a class as the week of one class; nil where it cannot be that.
+    private static func weekOfOneClass(
+        in file: TableFile, _ grids: [(sheet: Sheet, grid: Grid?)], noting account: inout CellAccount
+    ) throws(Refused) -> [(sheet: Sheet, grid: Grid?)]? {
+        guard grids.contains(where: { $0.grid?.left.contains { $0.reason == .noClass } == true }),
+            !grids.contains(where: { speaksOfClasses($0.sheet) })
+        else { return nil }
+        let named: String? = ClassTitle.find(inFileName: file.name)?.compact
+        let schoolClass: String = named ?? UnnamedClass.name(for: grids.map(\.sheet))
+        var week: [(sheet: Sheet, grid: Grid?)] = []
+        var filled: Set<FoundLesson.Slot> = []
+        var count: Int = 0
+        for (sheet, _) in grids {
+            let grid: HallGrid? = try HallGrid(sheet, onlyClass: schoolClass)
+            let slots: [FoundLesson.Slot] = grid?.lessons.map(\.slot) ?? []
+            // The same hours on another sheet are another class's.
+            guard filled.isDisjoint(with: slots) else { return nil }
+            filled.formUnion(slots)
+            count += slots.count
+            guard count <= maximumLessons else { throw .tooManyLessons }
+            week.append((sheet, grid.map { ($0.lessons, $0.left, $0.account) }))
+        }
+        guard count > 0 else { return nil }
+        if let named { account.guess(Sentence("The class %@ is taken from «%@».", named, file.name)) }
+        return week
+    }
+
+    /// Whether any cell names a class, or is the title of classes. In a column of rooms «11а» is a room.
+    private static func speaksOfClasses(_ sheet: Sheet) -> Bool {
+        var rooms: Set<Int> = []
+        for row in sheet.rows {
+            for (column, cell) in row.cells.enumerated() where !rooms.contains(column) {
+                let words: HallWords = HallWords(cell)
+                if words.label == .room { rooms.insert(column) }
+                if words.schoolClass != nil || words.titledClass != nil || words.label == .schoolClass { return true }
+            }
+        }
+        return false
     }
 
     private mutating func noteOverlaps(of sheets: [[FoundLesson]]) {
@@ -262,7 +307,8 @@ struct FileTimetable: Codable, Sendable, Equatable {
 extension FileTimetable.Left {
     /// Names a cell of a grid by its class and its text.
     init(place: Int, reason: Reason, of schoolClass: String?, _ text: String) {
-        let words = [schoolClass ?? "", text].flatMap { $0.split(whereSeparator: \.isWhitespace) }
+        let named: String = schoolClass.flatMap { UnnamedClass.isOne($0) ? nil : $0 } ?? ""
+        let words = [named, text].flatMap { $0.split(whereSeparator: \.isWhitespace) }
         self.init(place: place, reason: reason, what: words.joined(separator: " "))
     }
 }

@@ -23,7 +23,9 @@ enum LessonHour: Sendable, Hashable {
             .filter { !$0.isEmpty }
         guard let first = figures.first else { return nil }
         let numbers = figures.prefix { TimeOfDay($0) == nil }.map { Int($0.hasSuffix(".0") ? String($0.dropLast(2)) : $0) ?? -1 }
-        if let time = TimeOfDay(first) {
+        // A time that was typed as a number has lost its last zero.
+        let typed: TimeOfDay? = figures.count == 1 && numbers == [-1] ? TimeOfDay(first + "0") : nil
+        if let time = TimeOfDay(first) ?? typed.flatMap({ $0.hour >= 7 ? $0 : nil }) {
             self = .starts(time)
         } else if numbers.count == 1, (0...14).contains(numbers[0]) {
             self = .numbers(numbers[0]...numbers[0])

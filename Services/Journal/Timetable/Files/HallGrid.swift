@@ -30,9 +30,11 @@ struct HallGrid {
     var account: CellAccount { grid.wholeAccount }
 
     /// Nil where no row names classes or days above columns.
-    init?(_ sheet: Sheet) throws(FileTimetable.Refused) {
+    ///
+    /// - Parameter onlyClass: the class of a sheet that names none.
+    init?(_ sheet: Sheet, onlyClass: String? = nil) throws(FileTimetable.Refused) {
         grid = HallSheet(sheet)
-        var head = HallHead(grid)
+        var head = HallHead(grid, onlyClass: onlyClass)
         var start = 0
         for row in sheet.rows.indices where head.isHead(row, in: grid) {
             try read(start..<row, below: &head)

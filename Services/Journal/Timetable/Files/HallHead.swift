@@ -29,12 +29,16 @@ struct HallHead {
     private var shifts: Across<Int> = []
     private var weeks: Across<NamedWeeks> = []
     private var title: (schoolClass: String, text: String, cell: (row: Int, column: Int)?)?
+    private let onlyClass: String?
     private var areLanesDays = false
     /// Which kinds of heading have been read since the last block of lessons.
     private var fresh = (classes: false, days: false, title: false)
 
     /// Begins with what the name of the sheet says.
-    init(_ grid: HallSheet) {
+    ///
+    /// - Parameter onlyClass: the class of a sheet that names none.
+    init(_ grid: HallSheet, onlyClass: String? = nil) {
+        self.onlyClass = onlyClass
         let words = HallWords(grid.sheet.name)
         (day, shifts, weeks) = (words.day, words.shift.map { [(0, $0)] } ?? [], words.weeks.map { [(0, $0)] } ?? [])
         title = (words.schoolClass?.name ?? words.titledClass).map { ($0, grid.sheet.name, nil) }
@@ -145,6 +149,7 @@ struct HallHead {
         var lanes = columns.indices.map { index in
             let schoolClass = value(classes, index)
             var lane = Lane(column: columns[index], schoolClass: schoolClass?.name ?? title?.schoolClass, group: schoolClass?.group)
+            lane.schoolClass = lane.schoolClass ?? onlyClass
             if case .subject(let group?) = labels[columns[index]] { lane.group = group }
             (lane.day, lane.shift, lane.weeks) = (value(days, index), value(shifts, index), value(weeks, index))
             return lane

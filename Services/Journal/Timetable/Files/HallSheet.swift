@@ -30,7 +30,10 @@ struct HallWords {
         "время урока": .hour, "начало": .hour, "день": .day, "дни": .day, "день недели": .day, "дни недели": .day, "смена": .shift,
         "неделя": .week, "класс": .schoolClass, "классы": .schoolClass, "предмет": .subject(group: nil), "каб": .room, "кабинет": .room,
         "к": .room, "кабинета": .room, "ауд": .room, "аудитория": .room, "room": .room, "учитель": .teacher, "преподаватель": .teacher,
-        "фио учителя": .teacher, "педагог": .teacher,
+        "фио учителя": .teacher, "педагог": .teacher, "номер": .hour, "название": .subject(group: nil),
+        "название предмета": .subject(group: nil), "название урока": .subject(group: nil),
+        "наименование": .subject(group: nil), "учебный предмет": .subject(group: nil),
+        "дисциплина": .subject(group: nil), "номер кабинета": .room,
     ]
 
     init(_ cell: String) {
@@ -86,6 +89,7 @@ final class HallSheet {
     private(set) var used: Set<Sheet.Place> = []
     private let merges: [Int: [Sheet.Merge]]
     private var known: [String: HallWords] = [:]
+    private var sideRows: [Int: Sentence?] = [:]
 
     init(_ sheet: Sheet) { (self.sheet, rows, merges) = (sheet, sheet.spread.rows, sheet.mergesByRow) }
 
@@ -118,11 +122,33 @@ final class HallSheet {
         use(row, column)
     }
 
+    /// Returns why a whole row has no lessons: it is a total, a signature or a footer. The result is cached.
+    private func whyNoLessons(_ row: Int) -> Sentence? {
+        if let why = sideRows[row] { return why }
+        let cells: [String] = sheet.rows[row].cells
+        let first: String = cells.first { !$0.isEmpty } ?? ""
+        var why: Sentence?
+        // «Учитель: Громова А. И.» below a subject is its teacher, and `1 2 3` may be rooms.
+        let namesTeacher: Bool =
+            HallWords(String(first.prefix(while: \.isLetter))).label == .teacher && !cells.contains { $0.contains("___") }
+        if Totals.isLabel(first) {
+            why = Sentence("It is a total.")
+        } else if !namesTeacher, !rows[row].cells.indices.contains(where: { words(row, $0).hour != nil }) {
+            why = SideRow(cells)?.why
+        }
+        sideRows[row] = .some(why)
+        return why
+    }
+
     /// Whether a cell may hold a lesson.
     /// An error, an overlong text or a ditto mark is reported as skipped; a dash is ignored silently.
     func isReadable(_ row: Int, _ column: Int) -> Bool {
         let cell = rows[row][column]
-        if let fault = Sheet.fault(of: cell) {
+        if let why = whyNoLessons(row) {
+            let rest: [Int] = filled(row).filter { !used.contains(origin(row, $0)) }
+            account.skip(row: rows[row].number, of: sheet.name, cells: rest.map { rows[row][$0] }, why: why)
+            for column in rest { use(row, column) }
+        } else if let fault = Sheet.fault(of: cell) {
             skip(row, column, why: fault)
         } else if cell.utf8.count > Self.longestCell {
             skip(row, column, why: Sentence("It is too long for a lesson."))
