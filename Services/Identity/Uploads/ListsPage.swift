@@ -54,6 +54,11 @@ struct ListsPage: Page {
                 visit.tr("from the program in which it was made, or a table")
             ),
             (
+                "periods", visit.tr("Marks from another journal"),
+                Routes.address("/journal/schools/{school}/mark-lists", school.id),
+                visit.tr("for a school that comes in mid-year")
+            ),
+            (
                 section, visit.tr("Cards"), Routes.address("/access/schools/{school}/card-lists", school.id),
                 visit.tr("whose card opens the door")
             ),

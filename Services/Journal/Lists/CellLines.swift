@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -14,13 +15,18 @@ struct CellLines {
     private var lessons: [LessonKey: WriteLessons.Lesson] = [:]
     /// A cache of each class's lessons on a day.
     private var days: [LessonKey: [SchoolTimetable.Slot]] = [:]
-    private let groups: OwnGroups
+    private let places: ListedPlaces
     private let rules: AssessmentRules
     private let names: TeacherNames
     /// The record of values that a later line has replaced, for the import's report.
     private(set) var account = CellAccount()
 
-    init(_ held: HeldLessons, _ time: ListedTime, _ lines: [(line: PupilLine, day: Day)], in transaction: borrowing Transaction) throws {
+    /// - Parameter lines: each with the pupil's class of its day.
+    init(
+        _ held: HeldLessons, _ time: ListedTime, _ places: ListedPlaces, _ lines: [(line: PupilLine, day: Day)],
+        in transaction: borrowing Transaction
+    ) throws {
+        self.places = places
         self.held = held
         self.time = time
         var written: Set<UUID> = []
@@ -30,7 +36,6 @@ struct CellLines {
         works = try LessonWork.all(of: Array(written), in: transaction)
         names = try TeacherNames(of: held.timetable, in: transaction)
         rules = try AssessmentRules.of(school: held.timetable.school, in: transaction)
-        groups = try OwnGroups.of(Array(Set(lines.map(\.line.pupil.id))), in: transaction)
     }
 
     /// Returns the lessons that a line refers to.
@@ -39,7 +44,7 @@ struct CellLines {
         let place = LessonKey(classID: line.pupil.schoolClass, day: day, number: 0)
         let ofClass = days[place] ?? held.slots(of: place.classID, on: day)
         days[place] = ofClass
-        let all = groups.own(ofClass, of: line.pupil.id, in: place.classID, on: day, by: held.timetable)
+        let all = places.groups.own(ofClass, of: line.pupil.id, in: place.classID, on: day, by: held.timetable)
         guard !all.isEmpty else { throw .init("the class has no lessons on \(day)") }
         let fields = line.fields
         if let text = fields["number"] {
@@ -73,6 +78,8 @@ struct CellLines {
                     key, subject: slot.subject, teachers: held.teachers(of: slot, to: key.classID), names: names.byID)
             if line.list == .marks { try mark(line, &lesson) } else { try attendance(line, &lesson) }
             changed[key] = lesson
+            guard let part = slot.part, !places.isMember(pupil.id, of: part, on: day) else { continue }
+            account.guess(Sentence("%@: lines of pupils who are in no subgroup go to «%@».", slot.subject, part.title))
         }
         for (key, lesson) in changed { noteReplaced(in: key, by: lesson, of: pupil.id) }
         lessons.merge(changed) { $1 }
@@ -139,7 +146,39 @@ struct CellLines {
             state: named.attendance, minutes: named.lateMinutes, reason: named.reason)
     }
 
-    func write(school: UUID, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    /// What is said of a stored mark that a list changes.
+    static func replacement(at place: String, of old: String, by teacher: String, with new: String) -> Sentence {
+        Sentence("%@: the %@ by %@ is replaced by %@.", place, old, teacher, new)
+    }
+
+    /// Names each stored mark that the lines change.
+    private mutating func noteCorrections(in tx: borrowing Transaction) throws {
+        var listed: [UUID: (lesson: LessonKey, subject: String, pupil: UUID, value: String)] = [:]
+        for lesson in lessons.values where works[lesson.id] != nil {
+            for (place, work) in lesson.works {
+                for (pupil, mark) in work.marks {
+                    let id: UUID = SaveMarks.id(lesson.id, pupil, place: place)
+                    listed[id] = (lesson.key, lesson.subject, pupil, mark.value)
+                }
+            }
+        }
+        guard !listed.isEmpty else { return }
+        let stored: [(UUID, String, String?, String)] = try tx.rows(
+            """
+            select id, value, shown, given_by_name from mark
+            where id = any(\(Array(listed.keys))) and not ended order by given_at, id
+            """, as: UUID.self, String.self, String?.self, String.self)
+        for (id, value, shown, teacher) in stored {
+            let old: String = CellMarks.shown(value, shown)
+            guard let new = listed[id], new.value != old else { continue }
+            let number: String = try Directory.child(new.pupil, in: tx)?.rosterNumber ?? ""
+            let place: String = "\(number), \(new.subject), \(new.lesson.day)"
+            account.guess(Self.replacement(at: place, of: old, by: teacher, with: new.value))
+        }
+    }
+
+    mutating func write(school: UUID, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        try noteCorrections(in: transaction)
         try WriteLessons(school: school, lessons: Array(lessons.values), time: time).run(in: transaction, outbox: outbox)
     }
 }

@@ -11,8 +11,8 @@ import Postgres
 /// and the feed on that day and causes no alert or digest. Records of today or later are news, stamped with `now`.
 struct ListedTime: Sendable {
     let now: Date
-    private let today: Day
-    private let zone: SchoolZone
+    let today: Day
+    let zone: SchoolZone
     private let timetable: SchoolTimetable
 
     init(_ now: Date, _ timetable: SchoolTimetable, in transaction: borrowing Transaction) throws {

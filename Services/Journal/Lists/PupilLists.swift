@@ -61,17 +61,27 @@ struct PupilLine: Sendable {
     ) throws -> (refused: [Int: String], account: CellAccount) {
         var refused: [Int: String] = [:]
         var known: [(place: Int, line: PupilLine, day: Day)] = []
-        for (place, line) in lines.enumerated() {
-            if let day = line.day {
-                known.append((place, line, day))
-            } else {
-                refused[place] = "«\(line.fields["date"] ?? "")» is no day like 2026-11-20"
-            }
-        }
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
-        let held = try HeldLessons(timetable, known.map { ($0.line.pupil.schoolClass, $0.day) }, in: transaction)
         let time = try ListedTime(now, timetable, in: transaction)
-        var cells = try CellLines(held, time, known.filter { $0.line.list != .remarks }.map { ($0.line, $0.day) }, in: transaction)
+        let places = try ListedPlaces(
+            of: Array(Set(lines.map(\.pupil.id))), timetable, today: time.today, in: transaction)
+        for (place, line) in lines.enumerated() {
+            guard let day = line.day else {
+                refused[place] = "«\(line.fields["date"] ?? "")» is no day like 2026-11-20"
+                continue
+            }
+            // A remark needs no lesson.
+            let anyway: UUID? = line.list == .remarks ? line.pupil.schoolClass : nil
+            guard let schoolClass = places.schoolClass(of: line.pupil, on: day) ?? anyway else {
+                refused[place] = "the pupil was in no class of this school on \(day)"
+                continue
+            }
+            let pupil: ListedPupil = ListedPupil(id: line.pupil.id, school: school, schoolClass: schoolClass)
+            known.append((place, PupilLine(list: line.list, fields: line.fields, pupil: pupil), day))
+        }
+        let held = try HeldLessons(timetable, known.map { ($0.line.pupil.schoolClass, $0.day) }, in: transaction)
+        var cells = try CellLines(
+            held, time, places, known.filter { $0.line.list != .remarks }.map { ($0.line, $0.day) }, in: transaction)
         var words = try RemarkLines(held, time, known.map(\.line).filter { $0.list == .remarks }, in: transaction)
         for (place, line, day) in known {
             do throws(Refused) {
@@ -102,6 +112,7 @@ package struct ImportPupilList {
             try Directory.pupils(ofSchool: school, in: transaction).compactMap { child in
                 child.rosterNumber.map { ($0, child) }
             }, uniquingKeysWith: { first, _ in first })
+        let leavers: [String: ListedPupil] = try ListedPupil.leavers(of: school, in: transaction)
         var lines: [(number: Int, line: PupilLine)] = []
         var waiting: [(pupil: String, fields: [String: String])] = []
         for row in table.rows {
@@ -112,6 +123,10 @@ package struct ImportPupilList {
             }
             let fields = Dictionary(
                 PupilList.fields.compactMap { row[$0].isEmpty ? nil : ($0, row[$0]) }, uniquingKeysWith: { $1 })
+            if pupils[number] == nil, let leaver = leavers[number] {
+                lines.append((row.line, PupilLine(list: list, fields: fields, pupil: leaver)))
+                continue
+            }
             guard let child = LostZeros.find(number, in: pupils) else {
                 waiting.append((number, fields))
                 continue

@@ -62,6 +62,8 @@ struct WriteLessons {
     let school: UUID
     let lessons: [Lesson]
     let time: ListedTime
+    /// Whether marks and attendances that are stored already stay, even those that a teacher writes meanwhile.
+    var onlyAdds: Bool = false
 
     /// How many lessons are written by one batch of SQL statements.
     private static let batchSize = 2000
@@ -201,8 +203,9 @@ struct WriteLessons {
                     else known.shown end,
                 given_by = excluded.given_by, given_by_name = excluded.given_by_name, given_at = excluded.given_at,
                 version = known.version + 1, ended = false
-            where known.ended or known.value <> excluded.value or known.comment <> excluded.comment
-                or known.shown is distinct from excluded.shown or (known.comment is null and excluded.comment is not null)
+            where not \(onlyAdds) and (known.ended or known.value <> excluded.value or known.comment <> excluded.comment
+                or known.shown is distinct from excluded.shown
+                or (known.comment is null and excluded.comment is not null))
             """, in: transaction)
         try transaction.execute(
             """
@@ -251,6 +254,7 @@ struct WriteLessons {
             on conflict (id) do update set state = excluded.state, late_minutes = excluded.late_minutes, reason = excluded.reason,
                 noted_at = excluded.noted_at, version = known.version + 1
             where (known.state, known.late_minutes, known.reason) is distinct from (excluded.state, excluded.late_minutes, excluded.reason)
+                and not \(onlyAdds)
             """, in: transaction)
         let events: [(day: Day, event: AttendanceChanged)] = told.compactMap { noted in
             guard let facts = lessonOf[noted.id].flatMap({ saved.facts[$0] }) else { return nil }

@@ -71,6 +71,17 @@ import Testing
         try await check(ListKind.remarks, "waiting_line", "Номер ученика;Дата;Текст;Кому\nP1;18.11.2026;Молодец;всем", pupils(.remarks))
     }
 
+    @Test("Bells that were typed as numbers keep their last zeros") func bellsAsNumbers() async throws {
+        try await school.open()
+        let id: UUID = school.school
+        let book: SampleBook = SampleBook("Урок;Начало;Конец\n1;8.3;9.15\n2;9,25;10,1\n3;11;11.45")
+        let stored: String = try await tried(book.xlsx, as: ListKind.bells, into: "bell") {
+            try ImportBells(table: $0).run(school: id, in: $1)
+        }
+        #expect(stored.hasPrefix("3 lines taken"))
+        for hours in ["08:30:00,09:15:00", "09:25:00,10:10:00", "11:00:00,11:45:00"] { #expect(stored.contains(hours)) }
+    }
+
     @Test("A row that a later one replaces is named, and so is a value that is not stored") func replaced() async throws {
         try await school.open()
         let id = school.school

@@ -60,6 +60,8 @@ struct PeriodsPage: Page {
     let archive: String
     /// The address of the list of pupils with academic debts.
     let debts: String
+    /// Where marks are imported from another journal.
+    let markLists: String
     /// The address of the school's settings for portfolio points.
     let points: String
     let rulesAddress: String
@@ -105,6 +107,7 @@ extension PeriodsPage {
         reports = ReportAddress(school: school, level: .school, year: year, part: read.part).hub
         archive = Routes.address("/journal/schools/{school}/archive", school)
         debts = Routes.address("/journal/schools/{school}/debts", school)
+        markLists = Routes.address("/journal/schools/{school}/mark-lists", school)
         points = Routes.address("/journal/schools/{school}/portfolio-points", school)
         rulesAddress = Routes.address("/journal/schools/{school}/assessment-rules", school)
         areRulesOpen = form.typed != nil && visit.path.hasSuffix("/assessment-rules")

@@ -1,0 +1,152 @@
+import Kernel
+import Tables
+
+/// All tables of marks of a file, with what else stands in it.
+struct MarkFile: Sendable {
+    /// How many filled cells and tables one file may have. A class has about 15,000 marks in a year.
+    static let maximumCells: Int = 30_000
+    static let maximumGrids: Int = 200
+
+    let name: String
+    private(set) var grids: [MarkGrid] = []
+    private(set) var account: CellAccount
+    private var cells: Int = 0
+
+    private static let noTable = FileRefused(
+        Sentence(
+            "No table of marks was found: it has names or subjects in a column, and days or quarters above."
+        ))
+    private static let tooLarge = FileRefused(
+        Sentence(
+            "One file may have %@ marks in %@ tables: bring the classes one by one.", "\(maximumCells)",
+            "\(maximumGrids)"))
+
+    init(_ file: TableFile, _ subjects: GridSubjects) throws(FileRefused) {
+        name = file.name
+        account = file.accountOfGrids
+        for sheet in try file.grids() { try read(sheet, subjects) }
+        guard cells > 0 else { throw Self.noTable }
+    }
+
+    private mutating func read(_ sheet: Sheet, _ subjects: GridSubjects) throws(FileRefused) {
+        let spread: [Sheet.Row] = sheet.spread.rows
+        var headers: [GridHeader] = []
+        for index in spread.indices {
+            guard let header = GridHeader(at: index, of: sheet, spread: spread, subjects) else { continue }
+            // The upper row of a header may look like one itself.
+            headers.removeAll { $0.rows.upperBound >= header.rows.lowerBound }
+            headers.append(header)
+            guard grids.count + headers.count <= Self.maximumGrids else { throw Self.tooLarge }
+        }
+        guard let first = headers.first else {
+            return account.skip(sheet, why: Sentence("It has no table of marks."))
+        }
+        var titles: [Int] = Array(0..<first.rows.lowerBound)
+        for (place, header) in headers.enumerated() {
+            var body: Range<Int> = header.rows.upperBound + 1..<spread.count
+            var next: [Int] = []
+            if place + 1 < headers.count {
+                let all: Range<Int> = body.lowerBound..<headers[place + 1].rows.lowerBound
+                let last: Int? = all.last { row in header.columns.contains { !sheet.rows[row][$0.index].isEmpty } }
+                body = all.lowerBound..<(last.map { $0 + 1 } ?? all.lowerBound)
+                next = Array(body.upperBound..<all.upperBound)
+            }
+            var grid: MarkGrid = grid(header, body, of: sheet, spread: spread, subjects)
+            guard cells <= Self.maximumCells else { throw Self.tooLarge }
+            for row in sheet.rows[header.rows].dropLast().reversed() {
+                let corner: [String] = row.cells.prefix(header.columns[0].index).filter {
+                    !$0.isEmpty && GridHeader.Label($0) == nil
+                }
+                // The upper row of a header may begin with the table's title.
+                guard !corner.isEmpty else { continue }
+                grid.titles.append((row.number, String(corner.joined(separator: " ").prefix(300))))
+            }
+            // The last rows of the table above may have no marks; they are no titles.
+            let names: Set<String> = Set(grid.rows.flatMap { [$0.pupil, $0.subject] }).subtracting([""])
+            for index in titles.reversed() where !sheet.rows[index].cells.contains(where: names.contains) {
+                let row: Sheet.Row = sheet.rows[index]
+                let text: String = row.cells.filter { !$0.isEmpty }.map { $0.prefix(300) }.joined(separator: " ")
+                if grid.titles.count < 20, !text.isEmpty {
+                    grid.titles.append((row.number, String(text.prefix(300))))
+                } else {
+                    account.skip(row: row.number, of: sheet.name, cells: row.cells, why: Self.above)
+                }
+            }
+            grids.append(grid)
+            titles = next
+        }
+        for (row, why) in sheet.damage { account.skip(row: row, of: sheet.name, cells: ["…"], why: why) }
+        if sheet.rows.contains(where: \.isHidden) || !sheet.hiddenColumns.isEmpty {
+            account.guess(Sentence("The sheet «%@» has hidden rows or columns. They are read too.", sheet.name))
+        }
+    }
+
+    static let above = Sentence("It stands above the names of the columns.")
+
+    /// Returns the columns of names. Without a title, that is the one with the most letters.
+    private static func sides(
+        of header: GridHeader, _ rows: ArraySlice<Sheet.Row>, _ subjects: GridSubjects
+    ) -> (pupil: [Int], subject: Int?) {
+        let pupil: [Int] = header.labels.filter { $0.value == .pupil }.keys.sorted()
+        let subject: Int? = header.labels.filter { $0.value == .subject }.keys.min()
+        guard pupil.isEmpty, subject == nil else { return (pupil, subject) }
+        func letters(_ column: Int) -> Int { rows.prefix(40).reduce(0) { $0 + $1[column].count(where: \.isLetter) } }
+        let column: Int = (0..<(header.columns.first?.index ?? 1)).max { letters($0) < letters($1) } ?? 0
+        return rows.prefix(40).contains { subjects.named($0[column]) != nil } ? ([], column) : ([column], nil)
+    }
+
+    private mutating func grid(
+        _ header: GridHeader, _ body: Range<Int>, of sheet: Sheet, spread: [Sheet.Row], _ subjects: GridSubjects
+    ) -> MarkGrid {
+        let sides: (pupil: [Int], subject: Int?) = Self.sides(of: header, spread[body], subjects)
+        let ofClass: Int? = header.labels.filter { $0.value == .schoolClass }.keys.min()
+        var grid: MarkGrid = MarkGrid(
+            sheet: sheet.name, columns: header.columns,
+            side: sides.pupil.isEmpty ? .subjects : sides.subject == nil ? .pupils : .both)
+        var taken: [Sheet.Row] = []
+        for index in body where !sheet.rows[index].isEmpty {
+            let own: Sheet.Row = sheet.rows[index]
+            func text(_ column: Int?) -> String { String(column.map { spread[index][$0].prefix(200) } ?? "") }
+            var names: [String] = []
+            for name in sides.pupil.map(text) where !name.isEmpty && !names.contains(name) { names.append(name) }
+            let row: MarkGrid.Row = MarkGrid.Row(
+                number: own.number, pupil: names.joined(separator: " "), subject: text(sides.subject),
+                schoolClass: text(ofClass),
+                cells: header.columns.enumerated().compactMap { place, column in
+                    GridCell.isBlank(own[column.index]) ? nil : (place, own[column.index])
+                })
+            if let why = Self.whyNoMarks(own, named: grid.hasPupils ? row.pupil : row.subject) {
+                account.skip(row: own.number, of: sheet.name, cells: own.cells, why: why)
+                continue
+            }
+            grid.rows.append(row)
+            taken.append(own)
+            cells += row.cells.count
+            if cells > Self.maximumCells { return grid }
+        }
+        let ordinals: [Int] = header.labels.filter { $0.value == .ordinal }.map(\.key)
+        let used: Set<Int> = Set(
+            header.columns.map(\.index) + sides.pupil + ordinals + [sides.subject ?? -1, ofClass ?? -1])
+        let width: Int = (taken + sheet.rows[header.rows]).map(\.cells.count).max() ?? 0
+        var rest: CellAccount = CellAccount()
+        for column in 0..<width where !used.contains(column) {
+            let title: String = header.rows.reversed().map { spread[$0][column] }.first { !$0.isEmpty } ?? ""
+            rest.skip(
+                column: title, at: column, values: taken.map { $0[column] },
+                why: Sentence("Its title is neither a day with its month nor a period."))
+        }
+        account.add(rest)
+        return grid
+    }
+
+    /// Returns why a row below a header is no pupil's and no subject's; nil for one that is.
+    private static func whyNoMarks(_ row: Sheet.Row, named name: String) -> Sentence? {
+        if let side = SideRow(row.cells) { return side.why }
+        let summary: String = name.isEmpty ? row.cells.first { !$0.isEmpty } ?? "" : name
+        // «Средняков» and «Датаев» are pupils.
+        let isName: Bool = summary.split(separator: " ").dropFirst().first?.first?.isUppercase == true
+        if Totals.isLabel(summary) || GridHeader.isSummary(summary) && !isName { return Sentence("It is a total.") }
+        return name.isEmpty || GridHeader.Label(name) != nil && !isName
+            ? Sentence("It names no pupil or subject.") : nil
+    }
+}

@@ -1,0 +1,96 @@
+import Foundation
+import Kernel
+import Support
+import Tables
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+@Suite("Tables of marks from other journals") struct MarkFileTests {
+    private let subjects: GridSubjects = GridSubjects(["Биология", "История", "Русский язык", "Литература"])
+
+    private func read(_ text: String, merges: [String] = []) throws -> MarkFile {
+        try MarkFile(TableFile(SampleBook(text, merges: merges).xlsx, name: "журнал.xlsx"), subjects)
+    }
+
+    /// A line for each cell: pupil, subject, day or part, and text.
+    private func cells(_ file: MarkFile) -> [String] {
+        var lines: [String] = []
+        for grid in file.grids {
+            for row in grid.rows {
+                for (place, text) in row.cells {
+                    let column: GridHeader.Column = grid.columns[place]
+                    var when: String = column.heading?.day(inYear: 2026)?.iso ?? ""
+                    if case .part(let part, _) = column.heading { when = part.key }
+                    let words: [String] = [row.pupil, column.subject ?? row.subject, when, text]
+                    lines.append(words.filter { !$0.isEmpty }.joined(separator: " "))
+                }
+            }
+        }
+        return lines
+    }
+
+    @Test("Months stand above their days; totals, signatures and other columns are named") func months() throws {
+        let file: MarkFile = try read(
+            """
+            Журнал 7Б по биологии
+            №;ФИО;Декабрь;;Январь;Средний балл;2 четверть
+            ;;23;25;13;;
+            1;Фионова Ада;5;н;4/3;4.5;4
+            2;Агапов Егор;;-;3;;
+            ;Средний балл;5;;3.3;;
+            Учитель Ветрова А. П.
+            """, merges: ["C2:D2", "A2:A3", "B2:B3"])
+        #expect(
+            cells(file) == [
+                "Фионова Ада 2026-12-23 5", "Фионова Ада 2026-12-25 н", "Фионова Ада 2027-01-13 4/3",
+                "Фионова Ада 2 4", "Агапов Егор 2027-01-13 3",
+            ])
+        #expect(file.grids.first?.titles.map(\.text) == ["Журнал 7Б по биологии"])
+        let said: String = file.account.lines.joined(separator: "\n")
+        #expect(said.contains("Column «Средний балл»") && said.contains("It is a total.") && said.contains("Ветрова"))
+    }
+
+    @Test(
+        "Each shape gives its cells",
+        arguments: [
+            ("ФИО;01.12.2026;Ср 02.12\nАгеев Иван;5;н", ["Агеев Иван 2026-12-01 5", "Агеев Иван 2026-12-02 н"]),
+            ("Фамилия;Имя;30.9;15.1\nАгеев;Иван;;4", ["Агеев Иван 2026-10-15 4"]),
+            (";1 дек\nИстория;5 4", ["История 2026-12-01 5 4"]),
+            ("Предмет;I четверть;Год\nИстория;4;5", ["История 1 4", "История year 5"]),
+            ("Ученик;Биология;Рус. яз.;Средний балл\nАгеев И.;5;3;4", ["Агеев И. Биология 5", "Агеев И. Рус. яз. 3"]),
+            (
+                "ФИО;Биология;;История\n;1;2;1\nАгеев И.;5;4;3",
+                ["Агеев И. Биология 1 5", "Агеев И. Биология 2 4", "Агеев И. История 1 3"]
+            ),
+            ("ФИО;Ноябрь;;\n;27;30;2\nАгеев И.;5;;3", ["Агеев И. 2026-11-27 5"]),
+        ])
+    func shapes(text: String, expected: [String]) throws { #expect(cells(try read(text)) == expected) }
+
+    @Test("A list without days or periods is refused") func noTable() {
+        #expect(throws: FileRefused.self) { try read("ФИО;Телефон\nАгеев Иван;5") }
+    }
+
+    @Test("A cell is read whole or not at all") func cell() {
+        func read(_ text: String) -> String? {
+            GridCell(text, by: AssessmentRules()).map { cell in
+                (cell.signs.compactMap { RegisterSign.text($0.state, $0.reason) } + cell.marks).joined(separator: " ")
+            }
+        }
+        let texts: [String: String] = [
+            "5 4": "5 4", "5/4-": "5 4-", "4,5": "4 5", "Н": "н", "н/3": "н 3", "н5": "н 5", "У": "у/п", "б": "б",
+            "н/п": "н/п", "оп 10": "оп", "зач": "зач", "н н": "н н",
+        ]
+        for (text, meant) in texts { #expect(read(text) == meant, "\(text)") }
+        for text in ["54", "1", "н/а", "5 за доску", "4.67", "."] { #expect(read(text) == nil, "\(text)") }
+    }
+
+    @Test("A title names one subject, in any case") func titles() {
+        #expect(subjects.found(in: "Журнал 7Б по русскому языку") == "Русский язык")
+        #expect(subjects.found(in: "Оценки по истории") == "История")
+        #expect(subjects.found(in: "История и литература") == nil)
+        #expect(GridHeading.schoolYear(in: "2025–2026 учебный год") == 2025)
+        #expect(GridHeading.part(in: "Итоги II четверти") == .part(.period(2), unit: "ч"))
+    }
+}
