@@ -19,8 +19,7 @@ struct GridHeader {
                 || ["учени", "учащ", "обучающ"].contains(where: first.hasPrefix)
             if isName, !["учител", "педагог", "родител"].contains(where: line.contains) {
                 self = .pupil
-            } else if words.count <= 3, words.contains(where: { $0.hasPrefix("предмет") || $0.hasPrefix("дисциплин") })
-            {
+            } else if words.count <= 3, line.contains("предмет") || line.contains("дисциплин") {
                 self = .subject
             } else if line == "класс" {
                 self = .schoolClass

@@ -130,7 +130,8 @@ final class HallSheet {
         var why: Sentence?
         // «Учитель: Громова А. И.» below a subject is its teacher, and `1 2 3` may be rooms.
         let namesTeacher: Bool =
-            HallWords(String(first.prefix(while: \.isLetter))).label == .teacher && !cells.contains { $0.contains("___") }
+            HallWords(String(first.prefix(while: \.isLetter))).label == .teacher
+            && !cells.contains { $0.contains("___") }
         if Totals.isLabel(first) {
             why = Sentence("It is a total.")
         } else if !namesTeacher, !rows[row].cells.indices.contains(where: { words(row, $0).hour != nil }) {
