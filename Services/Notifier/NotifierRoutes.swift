@@ -16,6 +16,10 @@ struct NotifierRoutes {
         let (letters, unsubscribing) = (LetterForm(database: database), Unsubscribing(database: database))
         var book = RouteBook(service: "/notifier")
         book.start("/notifier/home", .seeHome) { try await HomePage(for: $0, database, pages.catalogue) }
+        // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
+        book.page("/notifier/children", .seeHome, about: .oneself) {
+            try await HomePage(for: $0, database, pages.catalogue)
+        }
         book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child")) {
             try await KidPage(for: $0, database, pages.catalogue)

@@ -162,6 +162,19 @@ import Web
         #expect(StaffSections.start(of: person, at: []) == address)
     }
 
+    @Test("Whoever has only leavers keeps a way home, and begins there unless he works at a school")
+    func onlyLeavers() {
+        func parent(_ roles: [Role]) -> SignedInPerson {
+            SignedInPerson(
+                id: UUID.v7(), name: PersonName(surname: "Зуева", given: "Вера"), rightsNumber: 1, language: "ru",
+                isPupil: false, children: [], roles: roles, closed: [], hasOnlyLeavers: true)
+        }
+        #expect(StaffSections.of(parent([])) == ["my-children"])
+        #expect(StaffSections.start(of: parent([]), at: []) == "/")
+        #expect(StaffSections.of(parent([.subjectTeacher])).contains("my-children"))
+        #expect(StaffSections.start(of: parent([.subjectTeacher]), at: []) == "/journal/gradebook")
+    }
+
     @Test("No role was forgotten: each has a first page that its own permissions open")
     func everyRole() {
         for role in Role.ofSchools { #expect(!StaffSections.of([role]).isEmpty, "\(role.rawValue)") }

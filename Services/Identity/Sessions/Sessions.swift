@@ -212,6 +212,8 @@ struct SignedInPerson: Sendable, Equatable {
     var hasLibrarian: Bool = true
     /// Whether a scheduled change of year will give him a class.
     var willLeadClass: Bool = false
+    /// Whether he has children, and all of them have left their schools.
+    var hasOnlyLeavers: Bool = false
 
     static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
         let children = try transaction.records(
@@ -254,7 +256,13 @@ struct SignedInPerson: Sendable, Equatable {
                     select from year_change y
                     where y.school_id = \(workplaces) and y.state = 'scheduled' and p.id in (
                         select (t ->> 'personID')::uuid from jsonb_array_elements(y.coming -> 'teachers') t)
-                ) as will_lead_class
+                ) as will_lead_class,
+                exists (
+                    select from guardianship g join person kid on kid.id = g.child_id
+                        join pupil u on u.person_id = kid.id join school s on s.id = u.school_id
+                    where g.guardian_id = p.id and not g.ended and kid.ended and u.class_id is not null
+                      and (g.until_on is null or g.until_on >= (now() at time zone s.time_zone)::date)
+                ) as has_leavers
             from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
             """
         ) { row in
@@ -265,7 +273,8 @@ struct SignedInPerson: Sendable, Equatable {
                 rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
                 rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) },
                 hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"],
-                willLeadClass: row["will_lead_class"])
+                willLeadClass: row["will_lead_class"],
+                hasOnlyLeavers: row["has_leavers", as: Bool.self] && children.isEmpty)
         }
     }
 }

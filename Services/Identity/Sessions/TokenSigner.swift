@@ -87,7 +87,9 @@ enum StaffSections {
         let owed = kept.isEmpty && person.roles.contains(.accountant) ? ["certificate-money"] : []
         let usable: [String] = of(person.roles).filter { isUsable($0, by: person) }
         let coming: [String] = person.willLeadClass && !usable.contains("invitations") ? ["invitations"] : []
-        return usable + coming + kept + owed + opened(ofOrganisations, by: person.rolesAtOrganisations)
+        // The family's menu has gone with the last child, and this is the way to what it has left behind.
+        let family: [String] = person.hasOnlyLeavers ? ["my-children"] : []
+        return usable + coming + kept + owed + family + opened(ofOrganisations, by: person.rolesAtOrganisations)
     }
 
     /// Whether his schools have what a section needs. Its pages open by their addresses in any case.
@@ -114,7 +116,8 @@ enum StaffSections {
     /// Where somebody begins: at his work, and without any at the family's home.
     static func start(of person: SignedInPerson, at schools: [SchoolRecord]) -> String {
         let hasWork: Bool = person.roles.contains { $0 != .employee }
-        if person.isPupil || (!person.children.isEmpty && !hasWork) { return "/" }
+        let isParent: Bool = !person.children.isEmpty || person.hasOnlyLeavers
+        if person.isPupil || (isParent && !hasWork) { return "/" }
         return FirstPage.ofStaff(of(person), preferring: starts(of: person), at: schools)
     }
 }

@@ -51,6 +51,25 @@ struct ResultHead: Sendable {
     /// Whether the reader has a permission about this child.
     func may(_ permission: Permission) -> Bool { powers.may(permission, shown.child.id) }
 
+    /// Returns the links to a present pupil's other pages; none for him and his family, whose menu has them.
+    func otherPages(for visit: Visit) -> [LinkRow.Link] {
+        let child: ChildRecord = shown.child
+        guard !isFamily, !child.hasLeft else { return [] }
+        let hasGates: Bool = visit.schools.contains { $0.id == child.schoolID && $0.has(module: "entrance") }
+        let pages: [(isOpen: Bool, title: String, address: String)] = [
+            (may(.seeDiary), visit.tr("Diary"), Routes.address("/journal/children/{child}/diary", child.id)),
+            (
+                hasGates && may(.seeAttendance), visit.tr("Attendance"),
+                Routes.address("/access/children/{child}/attendance", child.id)
+            ),
+            (
+                may(.seePortfolio), visit.tr("Portfolio"),
+                Routes.address("/journal/children/{child}/portfolio", child.id)
+            ),
+        ]
+        return pages.filter(\.isOpen).map { LinkRow.Link($0.title, $0.address) }
+    }
+
     /// Returns the address of the papers of a pupil who leaves or has left a school; nil except for him and his family.
     func leavingPapers(isOrdered: Bool = false, in tx: borrowing Transaction) throws -> String? {
         let child = shown.child

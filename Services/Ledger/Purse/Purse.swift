@@ -55,6 +55,8 @@ struct Purse: Encodable, Sendable, Equatable {
     var autoTopUpPath: String?
     /// What the budget pays for him; the list of purses and the statement say it.
     var categories: [ChildCategory] = []
+    /// Whose account it is; nil where `title` is only the number, as for a child who has left.
+    var holder: String?
 }
 
 extension Purse {
@@ -83,6 +85,7 @@ extension Purse {
             limitPath: Routes.address("/ledger/children/{child}/limit", account.personID),
             balancePath: Routes.address("/ledger/children/{child}/balance", account.personID),
             topUpPath: Routes.address("/ledger/children/{child}/top-up", account.personID))
+        holder = name
         if isOpen { autoTopUpPath = Routes.address("/ledger/children/{child}/auto-top-up", account.personID) }
     }
 }

@@ -167,7 +167,7 @@ extension KidView.Row {
 struct HomePage: Page {
     static let template = "home/show"
     let title: String
-    let section = "home"
+    var section: String = "home"
     let eyebrow: String
     let heading: String
     let lede: String
@@ -278,6 +278,7 @@ extension HomePage {
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, words),
             nextDayTitle: NextDayView.heading(of: zip(days, kids), words))
+        if menu.contains("my-children") { section = "my-children" }
     }
 }
 

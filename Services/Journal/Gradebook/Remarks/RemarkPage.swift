@@ -56,6 +56,8 @@ package struct RemarkPage: Page {
     let isCorrectionForBoth: Bool
     /// The address of the page for the marks that the pupil brought from an earlier school.
     let earlierMarks: String
+    /// The address of the pupil's portfolio, which whoever teaches him may read and add to.
+    let portfolio: String
 }
 
 extension RemarkPage {
@@ -129,5 +131,6 @@ extension RemarkPage {
         isCorrection = own != nil
         isCorrectionForBoth = own?.isForParentsOnly == false
         earlierMarks = Routes.address("/journal/children/{child}/earlier-marks", child)
+        portfolio = Routes.address("/journal/children/{child}/portfolio", child)
     }
 }

@@ -69,6 +69,8 @@ struct ReportCardPage: Page {
     let pdf: String
     /// The address of the leaving papers; nil unless the pupil has left a school.
     let leaving: String?
+    /// The pupil's other pages, for the staff; a family has them in its menu.
+    let otherPages: [LinkRow.Link]
 }
 
 extension ReportCardPage {
@@ -78,6 +80,7 @@ extension ReportCardPage {
             return (head, try ReportCard(head.shown, today: visit.today, in: tx), try head.leavingPapers(in: tx))
         }
         self.leaving = leaving
+        otherPages = head.otherPages(for: visit)
         title = visit.tr("Progress")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
         fullName = head.heading.fullName
