@@ -52,9 +52,14 @@ struct YearChange: Sendable {
     /// 1 June: a pupil who gets a class on or after this day is taken to be in next year's class.
     var summer: Day { date(6, 1) }
     /// The day that is planned, or else the one that is proposed.
-    var expectedDay: Day { day ?? results?.nextFirstDay.flatMap { season.contains($0) ? $0 : nil } ?? date(9, 1) }
+    var expectedDay: Day { day ?? firstDay }
+    /// The day on which the new year begins.
+    private var firstDay: Day { results?.nextFirstDay.flatMap { season.contains($0) ? $0 : nil } ?? date(9, 1) }
     /// `2026/27 → 2027/28`.
     var years: String { [year, year + 1].map { "\($0)/\(String(($0 + 1) % 100 + 100).dropFirst())" }.joined(separator: " → ") }
+
+    /// Returns the day that the form offers. That of an undone change is over, and would apply it again at once.
+    func offeredDay(on today: Day) -> Day { day.flatMap { $0 > today ? $0 : nil } ?? max(firstDay, today) }
 
     private func date(_ month: Int, _ day: Int) -> Day { Day(year: year + 1, month: month, day: day) ?? Day.range.upperBound }
 

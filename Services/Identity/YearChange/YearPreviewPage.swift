@@ -75,7 +75,7 @@ struct YearPreviewPage: Page {
         arranging = Routes.address("/identity/schools/{school}/year-change/classes", school)
         season = visit.season(of: change)
         isInSeason = change.season.contains(today)
-        day = form.field(inputs.day, max(change.expectedDay, today))
+        day = form.field(inputs.day, change.offeredDay(on: today))
         func lines(_ decision: YearDecision) -> Int? { desk.plan?.moves.count { $0.decision == decision } }
         let counts: [(kind: OrderKind, label: String, count: Int?)] = [
             (.promotion, visit.tr("Order of promotion, number"), tally.map { $0.promoted + $0.conditional + $0.repeating }),

@@ -92,4 +92,15 @@ import Testing
             ])
         #expect(YearChange(schoolID: .v7(), year: 2099).years == "2099/00 → 2100/01")
     }
+
+    @Test func theDayOfAnUndoneChangeIsNotOfferedAgain() throws {
+        let today: Day = try #require(Day("2027-08-25"))
+        var change = YearChange(schoolID: .v7(), year: 2026)
+        change.state = .undone
+        change.day = today
+        #expect(change.offeredDay(on: today) == today + 7)
+        #expect(change.offeredDay(on: today + 9) == today + 9)
+        change.day = today + 3
+        #expect(change.offeredDay(on: today) == today + 3)
+    }
 }
