@@ -23,7 +23,14 @@ QUESTIONS = {
     "loans": "select person_id, count(*) from access.library_loan where returned_on is null group by 1",
     "totals": "select 'marks', count(*) from journal.mark union all select 'results', count(*) from journal.result"
               " union all select 'movements', count(*) from ledger.movement",
-    "notices": "select 'all', count(*) from notifier.notice",
+    "led": "select c.grade || c.letter, string_agg(distinct r.person_id::text, ',') from identity.role_held r"
+           " join identity.class c on c.id = r.class_id where r.role = 'classTeacher' and not r.ended group by 1",
+    "clubs": "select m.person_id, string_agg(g.title, ',' order by g.title) from journal.study_group_member m"
+             " join journal.study_group g on g.id = m.group_id"
+             " where g.kind = 'club' and not g.ended and m.until_on is null group by 1",
+    "notices": "select 'other', count(*) from notifier.notice where facts->'newYear' is null"
+               " union all select 'newYear', coalesce(max(told), 0) from (select count(*) as told from notifier.notice"
+               " where facts->'newYear' is not null and not ended and day > current_date - 180 group by child_id) own",
 }
 Census = dict[str, dict[str, str]]
 
@@ -87,5 +94,19 @@ def expect_undone(after: Census, before: Census) -> None:
 def expect_kept(after: Census, before: Census) -> None:
     expect_same(after["loans"], before["loans"], "everybody has the books that he had")
     expect_same(after["totals"], before["totals"], "no mark, result or movement of money has come or gone")
-    notices = int(after["notices"]["all"]) - int(before["notices"]["all"])
-    expect(notices < 20, f"the families' feeds got {notices} notices")
+    notices = int(after["notices"]["other"]) - int(before["notices"]["other"])
+    expect(notices < 20, f"the families' feeds got {notices} notices besides the news of the new year")
+    expect(int(after["notices"]["newYear"]) <= 3, "that news is one notice each for class, meals and services at most")
+
+
+def with_services(demo: Demo, before: Census) -> Census:
+    """Returns a reading as it would be after today's charges for September's services."""
+    charges = demo.ask(
+        "select a.person_id, d.amount from ledger.service_due d join ledger.charge c on c.id = d.charge_id"
+        " join ledger.account a on a.id = d.account_id"
+        f" where d.state = 'paid' and d.period = '{demo.today:%Y-%m}'")
+    balances = dict(before["balances"])
+    for person, amount in charges:
+        balances[person] = str(int(balances[person]) - int(amount))
+    movements = str(int(before["totals"]["movements"]) + len(charges))
+    return before | {"balances": balances, "totals": before["totals"] | {"movements": movements}}

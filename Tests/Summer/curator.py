@@ -87,9 +87,17 @@ class Curator:
         for name, teacher in teachers.items():
             self.choose(f"teacher-{name}", teacher)
         self.send(russian("Save"), part)
+        self.take_terms()
+
+    def take_terms(self) -> None:
         self.go(self.page.locator('main a[href$="/school-year/next"]'))
         self.send(russian("Save the terms", "Journal"))
         self.follow(russian("To the change of year", "Journal"))
+
+    def take_calendar(self) -> None:
+        self.step = "calendar"
+        self.follow(russian("Next year's calendar and classes"))
+        self.take_terms()
 
     def decide(self, decisions: list[tuple[str, str, dict[str, str]]]) -> None:
         """Each is a class, a pupil of it, and what is chosen for him."""
@@ -125,6 +133,9 @@ class Curator:
 
     def apply(self) -> None:
         self.send(russian("Apply today, at once"))
+
+    def schedule(self) -> None:
+        self.send(russian("Schedule for this day"))
 
     def take_groups(self) -> None:
         self.step = "groups, teachers, timetable"

@@ -1,4 +1,4 @@
-"""The stages of the summer. trial.py runs each by its name, on the clock of its season, against the running demo school."""
+"""The stages of two summers. trial.py runs each by its name, on its season's clock, against the running school."""
 
 import contextlib
 import datetime
@@ -23,10 +23,14 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "deploy" / "demo"), str(ROOT / "Tests" / "Operations")]
 import census  # noqa: E402
 import curator  # noqa: E402
+import first_morning  # noqa: E402
 import manual  # noqa: E402
+import preparing  # noqa: E402
 from census import expect, expect_same  # noqa: E402
 from curriculum import grade  # noqa: E402
+from forms import Browser  # noqa: E402
 from school import LISTS, SCHOOL, Demo, rows, write  # noqa: E402
+from seasons import first_school_day  # noqa: E402
 
 demo = Demo()
 FOLDER = demo.file.parent / "lists"
@@ -34,15 +38,18 @@ FOLDER = demo.file.parent / "lists"
 NOTES = demo.file.parent / "summer-notes.json"
 SCHOOL_ID = demo.ask(f"select id from identity.school where name = '{SCHOOL}'")[0][0]
 CHANGE = f"/identity/schools/{SCHOOL_ID}/year-change"
-#: The school year that ends.
-YEAR = demo.today.year - 1
+#: The school year that ends in the first summer.
+YEAR = demo.facts["firstYear"]
+FIRST_DAY = first_school_day(demo.today.year)
+#: In June this class graduates by an order, and the first pupil of that one leaves by another.
+GRADUATING, LEAVING = "11А", "9Б"
+HOMEWORK = "Принести гербарий, собранный летом."
 #: There are four ninth classes and three tenth ones.
 FINISHING = "9Г"
 #: By class, what becomes of its first pupil. The first two have a debt, from which the decision is proposed.
 EXCEPTIONS = {"7А": "conditional", "9А": "awaits", "2А": "repeats", "8Б": "leaves"}
 #: The family's sons go from 3Б and 5Б to 4Б and 6Б. By class, whether they should find what was announced to it in May.
 ANNOUNCED = {"3Б": True, "4Б": False, "6Б": False}
-NEWCOMERS = "N"
 
 
 def noted() -> dict[str, Any]:
@@ -181,18 +188,45 @@ def may() -> None:
     note(reportCards=cards)
 
 
-def august() -> None:
-    """The school is back from its holidays, with a list of first-graders; nothing has changed yet."""
+def homework() -> None:
+    """The teacher of 3Б sets a task for the first day of September."""
+    teacher = demo.signed_in("class-teacher")
+    lesson = demo.send(teacher, demo.send(teacher, "/journal/gradebook")["classes"][0]["address"])["address"]
+    Browser(demo, "class-teacher").submit(f"{lesson}/homework", typed={"text": HOMEWORK, "due": str(FIRST_DAY)})
+
+
+def june() -> None:
+    """Orders come before the change: an eleventh class graduates, and a ninth-grader leaves."""
+    if "spring" not in noted():
+        note(spring=census.take(demo))
+    spring, leaver = noted()["spring"], people()[first_of(LEAVING)]
+    office, form = Browser(demo, "curator"), f"/identity/schools/{SCHOOL_ID}/orders/new"
+    council = {"council": "8", "council-on": str(demo.today)}
+    office.submit(f"{form}?kind=graduation&from={classes()[GRADUATING]}&all=yes", typed={"order": "61-у"} | council)
+    office.submit(f"{form}?kind=leaving&pupil={leaver}", typed={"order": "62-у", "reason": "finished"} | council)
+    stayers = {pupil: name for pupil, name in spring["places"].items() if name != GRADUATING and pupil != leaver}
+    census.expect_changed(census.take(demo), spring, stayers)
+
+
+def list_newcomers() -> None:
     youngest = [line for line in rows(LISTS / "pupils.csv") if grade(line["class"]) == 1]
     lines = []
     for place, line in enumerate(youngest):
-        given = next(other for other in youngest[place + 1:] + youngest if other["gender"] == line["gender"])["given_name"]
-        born = datetime.date(YEAR - 6, 1, 10) + datetime.timedelta(days=place * 3)
-        lines.append([line["class"], f"{NEWCOMERS}{place + 1:04d}", line["surname"], given, line["patronymic"], line["gender"], born])
-    write(FOLDER / "newcomers.csv", ["class", "pupil_number", "surname", "given_name", "patronymic", "gender", "birth_date"], lines)
+        others = youngest[place + 1:] + youngest
+        given = next(other for other in others if other["gender"] == line["gender"])["given_name"]
+        born = datetime.date(demo.today.year - 7, 1, 10) + datetime.timedelta(days=place * 3)
+        number = f"N{demo.today:%y}{place + 1:02d}"
+        lines.append([line["class"], number, line["surname"], given, line["patronymic"], line["gender"], born])
+    header = ["class", "pupil_number", "surname", "given_name", "patronymic", "gender", "birth_date"]
+    write(FOLDER / "newcomers.csv", header, lines)
+    print(f"  {len(lines)} first-graders wait in {FOLDER / 'newcomers.csv'}")
+
+
+def august() -> None:
+    """The school is back from its holidays, with a list of first-graders; nothing has changed yet."""
+    list_newcomers()
     census.take(demo)
     expect_past_kept()
-    print(f"  {len(lines)} first-graders wait in {FOLDER / 'newcomers.csv'}")
 
 
 def papers() -> dict[str, str]:
@@ -229,6 +263,7 @@ def change() -> None:
     expect_same(tally, dict.fromkeys(tally, 1), "one is promoted conditionally, one awaits an examination, one repeats, one leaves")
     after = census.take(demo)
     census.expect_changed(after, before, decided_places(before))
+    first_morning.expect_teachers_brought(after, before)
     expect_past_kept()
     post("curator", f"{CHANGE}/preview", {"now": "yes"})
     expect_same(census.take(demo), after, "applied twice is applied once")
@@ -255,12 +290,97 @@ def again() -> None:
     expect(places in (before["places"], after["places"]), f"it has moved {'nobody' if places == before['places'] else 'everybody'}")
     post("curator", f"{CHANGE}/preview", papers() | {"now": "yes"})
     followed("applied")
-    for form in ("new-year", "new-year/week"):
-        post("deputyHead", f"/journal/schools/{SCHOOL_ID}/{form}")
+    preparing.take_groups_and_week(demo, SCHOOL_ID)
     now = census.take(demo)
     census.expect_changed(now, before, decided_places(before))
     for name in ("stays", "roles"):
         expect_same(now[name], after[name], f"{name}: as after the first application")
+    expect_past_kept()
+
+
+def expect_scheduled(before: census.Census) -> None:
+    page = demo.send(demo.signed_in("curator"), CHANGE)
+    expect(page["state"] == "scheduled" and f"{demo.today.year}-09-01" <= page["day"] <= str(FIRST_DAY),
+           "the change is scheduled for the first day of the year", (page["state"], page.get("day")))
+    now = census.take(demo)
+    for name in ("places", "stays", "roles", "cards", "admitted"):
+        expect_same(now[name], before[name], f"{name}: as before, until that day")
+
+
+def schedule() -> None:
+    """The change is undone once more, and scheduled for the day that the form proposes."""
+    if demo.send(demo.signed_in("curator"), CHANGE)["state"] == "applied":
+        undo()
+    Browser(demo, "curator").submit(f"{CHANGE}/preview")
+    expect_scheduled(noted()["before"])
+
+
+def prepare_lessons() -> None:
+    preparing.take_groups_and_week(demo, SCHOOL_ID)
+    preparing.keep_clubs(demo, SCHOOL_ID)
+    expect_same(preparing.unready(demo, SCHOOL_ID), {}, "it names nothing as unready")
+
+
+def prepare() -> None:
+    """The coming classes get groups, teachers, a week, clubs and textbooks, and a first-grader's mother registers."""
+    expect({"newTimetable", "clubs"} <= set(preparing.unready(demo, SCHOOL_ID)), "it names timetable and clubs")
+    prepare_lessons()
+    preparing.give_textbooks(demo, list(classes().values()))
+    note(password=preparing.invite_mother(demo, classes()["1А"]))
+
+
+def expect_families_read() -> None:
+    """The mother of two reads the new classes' lessons and May's homework; so does the first-grader's."""
+    known, places, mother = people(), noted()["after"]["places"], demo.signed_in("guardian")
+    sons = [known[number] for number in demo.facts["family"]]
+    for son in sons:
+        first_morning.expect_diary(demo, mother, son, places[son], FIRST_DAY)
+    [[child]] = demo.ask("select g.child_id from identity.guardianship g"
+                         " join identity.login l on l.person_id = g.guardian_id"
+                         f" where l.name_key = '{preparing.NEW_MOTHER}' and not g.ended")
+    first_morning.expect_diary(demo, demo.sign_in(preparing.NEW_MOTHER, noted()["password"]), child, "1А", FIRST_DAY)
+    successor = next(pupil for pupil, name in places.items() if name == "3Б")
+    for reader, pupil, is_his in ((mother, sons[0], True), (demo.signed_in("deputyHead"), successor, False)):
+        day = first_morning.diary(demo, reader, pupil, FIRST_DAY)[FIRST_DAY.weekday()]
+        expect((HOMEWORK in str(day)) == is_his, f"{places[pupil]} has {'' if is_his else 'not '}May's homework of 3Б")
+
+
+def await_letters() -> None:
+    def are_sent() -> bool:
+        states = {state for _, _, state in first_morning.letters(demo)}
+        return bool(states) and "waiting" not in states
+
+    awaited("the letters about the new year are sent", are_sent)
+
+
+def eve() -> None:
+    """On 31 August everybody is in his old class, and the families read tomorrow's lessons."""
+    now = census.take(demo)
+    expect_same(now["places"], noted()["before"]["places"], "everybody is still in his old class")
+    expect_families_read()
+    note(eve=now)
+
+
+def expect_first_morning(before: census.Census, places: dict[str, str]) -> None:
+    """Nobody has pressed anything since August."""
+    followed("applied")
+    awaited("September's services are charged", lambda: demo.ask(
+        f"select 1 from ledger.service_due where period = '{demo.today:%Y-%m}' limit 1"), 400)
+    now = census.take(demo)
+    census.expect_changed(now, census.with_services(demo, before), places)
+    first_morning.expect_lessons(demo, places)
+    first_morning.expect_gradebooks(demo)
+    first_morning.expect_teachers_brought(now, before)
+    first_morning.expect_clubs_kept(now, before)
+    first_morning.expect_summer_free(demo)
+    await_letters()
+    first_morning.expect_one_letter(demo)
+
+
+def morning() -> None:
+    """The change applies itself, and the school can teach."""
+    expect_first_morning(noted()["eve"], noted()["after"]["places"])
+    expect_families_read()
     expect_past_kept()
 
 
@@ -284,17 +404,29 @@ def archive() -> None:
     census.take(demo)
 
 
+def expect_free_meals_unpaid() -> None:
+    """Classes confirm breakfast as the form has ticked it. Whose free one has ended has ordered none, and pays none."""
+    spring, homes = noted()["spring"]["places"], classes()
+    formerly_free = {pupil for pupil, name in spring.items() if grade(name) <= 4} | {people()[demo.facts["family"][1]]}
+    kitchen = Browser(demo, "kitchen")
+    for name in ("4А", "5А", "6Б"):
+        if form := kitchen.form(f"/canteen/classes/{homes[name]}/eaten?day={demo.today}&meal=breakfast"):
+            kitchen.open(form.action, form.values)
+    census.rest(demo)
+    sales = demo.ask("select person_id, amount_kopecks - budget_kopecks from canteen.sale"
+                     f" where day = '{demo.today}' and kind = 'collective' and meal = 'breakfast'")
+    payers = {pupil for pupil, price in sales if int(price)}
+    expect(len(payers) > 15 and len(sales) - len(payers) > 15, f"{len(sales)} have had breakfast, {len(payers)} to pay")
+    expect(not payers & formerly_free, "nobody pays for a breakfast that was free", payers & formerly_free)
+
+
 def september() -> None:
-    """Textbooks and cards are handed out, and a day is played; its marks end the undo."""
-    before, after = noted()["before"], noted()["after"]
+    """Cards are handed out, and a day is played; its marks end the undo."""
+    before, after = noted()["spring"], noted()["after"]
     known, librarian = people(), demo.signed_in("librarian")
     gone = set(before["places"]) - set(after["places"])
     leavers = demo.send(librarian, f"/access/schools/{SCHOOL_ID}/library/last-year")["groups"][0]["people"]
     expect({one["address"][-36:] for one in leavers} == gone & set(before["loans"]), f"{len(leavers)} leavers are listed with books")
-    for home in classes().values():
-        page = demo.send(librarian, f"/access/classes/{home}/textbooks")
-        if books := [offer["id"] for offer in page["offers"] if offer["isTicked"]]:
-            demo.send(librarian, page["lendAddress"], {"book": books, "until": page["until"]["value"]})
     newcomers = [line["pupil_number"] for line in rows(FOLDER / "newcomers.csv")]
     write(FOLDER / "new-cards.csv", ["person_number", "kind", "number"],
           [[number, "serviceCard", f"7F00F0{0xE000 + place:04X}"] for place, number in enumerate(newcomers)])
@@ -302,6 +434,7 @@ def september() -> None:
     if not noted().get("isPlayed"):
         expect(subprocess.run([ROOT / "deploy" / "day"]).returncode == 0, "the day is played, with nothing lost or done twice")
         note(isPlayed=True)
+    expect_free_meals_unpaid()
     now = census.take(demo)
     expect_same(now["places"], after["places"], "everybody is still in his new class")
     expect({known[number] for number in newcomers} <= set(now["admitted"]) & set(now["loans"]), "first-graders have cards and textbooks")
@@ -327,5 +460,46 @@ def september() -> None:
             expect(exported.testzip() is None and len(exported.namelist()) > 2, f"{service}'s export has {', '.join(exported.namelist())}")
 
 
+def second_august() -> None:
+    """A year later the school accepts every default. All that it brings is a list of first-graders."""
+    if "secondBefore" not in noted():
+        note(secondBefore=census.take(demo))
+    before = noted()["secondBefore"]
+    list_newcomers()
+    with curator.signed_in(demo) as she:
+        she.begin()
+        awaited("Journal tells the year's results", lambda: demo.send(demo.signed_in("curator"), CHANGE)["isHeard"])
+        she.take_calendar()
+        she.bring(FOLDER / "newcomers.csv")
+        she.preview({})
+        she.schedule()
+        she.report(len(before["places"]))
+    expect_scheduled(before)
+    prepare_lessons()
+    preparing.give_textbooks(demo, list(classes().values()))
+    await_letters()
+    note(secondEve=census.take(demo))
+
+
+def second_morning() -> None:
+    """Neither of the two debts has been made good: one pupil goes on conditionally, and the other still waits."""
+    before, known = noted()["secondEve"], people()
+    debtor, waiting = (known[first_of(name)] for name in list(EXCEPTIONS)[:2])
+    places = {known[line["pupil_number"]]: line["class"] for line in rows(FOLDER / "newcomers.csv")}
+    for pupil, name in before["places"].items():
+        if pupil == waiting:
+            places[pupil] = name
+        elif grade(name) < 11:
+            # The school has no 10Г, so 9Г joins its first tenth class.
+            places[pupil] = "10А" if name == FINISHING else f"{grade(name) + 1}{name[-1]}"
+    expect_first_morning(before, places)
+    conditional = demo.ask("select person_id from identity.order_line"
+                           f" where is_conditional and state = 'done' and effective_on >= '{demo.today.year}-06-01'")
+    expect(conditional == [[debtor]], "the open debt of the year before makes a promotion conditional", conditional)
+    expect_same(report_cards(), noted()["reportCards"], "the first year's report cards are what they were")
+
+
 if __name__ == "__main__":
-    {stage.__name__: stage for stage in (may, august, change, undo, again, archive, september)}[sys.argv[1]]()
+    stages = (may, homework, june, august, change, undo, again, schedule, prepare, eve, morning, archive, september,
+              second_august, second_morning)
+    {stage.__name__.replace("_", "-"): stage for stage in stages}[sys.argv[1]]()

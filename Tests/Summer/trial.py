@@ -1,4 +1,4 @@
-"""`deploy/test Summer`: the demo school goes from the end of May to a played day in September, each season by its own clock."""
+"""`deploy/test Summer`: the demo school goes through two summers, each season by its own clock."""
 
 import argparse
 import datetime
@@ -13,25 +13,20 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.parents[1] / "deploy"), str(HERE.parent / "Deploy")]
 import another_clock  # noqa: E402
+from seasons import moment  # noqa: E402
 from stack import layout, up  # noqa: E402
 from stack.layout import ROOT  # noqa: E402
 from stack.supervisor import is_alive  # noqa: E402
 
 #: In their order, each with the season in which it is played. A stage is a function of stages.py.
-STAGES = {"may": "may", "august": "august", "change": "august", "undo": "august", "again": "august", "archive": "august",
-          "september": "september"}
+STAGES = {
+    "may": "may", "homework": "may", "june": "june",
+    "august": "august", "change": "august", "undo": "august", "again": "august", "schedule": "august",
+    "prepare": "august", "eve": "eve", "morning": "morning", "archive": "morning", "september": "september",
+    "second-august": "second august", "second-morning": "second morning"}
 FOLDER = Path(os.environ.get("ZVONOK_RUN", ROOT / ".run-tests" / "summer")).absolute()
 #: Which stages are done, and by which clock the installation runs.
 PROGRESS = FOLDER / "summer.json"
-
-
-def moment(season: str, year: int) -> datetime.datetime:
-    """A weekday at 16:20 in Moscow, when its lessons are over."""
-    month, day, step = {"may": (5, 26, -1), "august": (8, 25, -1), "september": (9, 2, 1)}[season]
-    found = datetime.datetime(year, month, day, 13, 20, tzinfo=datetime.UTC)
-    while found.weekday() > 4:
-        found += datetime.timedelta(days=step)
-    return found
 
 
 class Trial:
@@ -106,7 +101,7 @@ def main() -> None:
         trial.play(list(STAGES)[-1])
     finally:
         trial.wipe()
-    print("\nThe school has come through its summer.")
+    print("\nThe school has come through two summers.")
 
 
 if __name__ == "__main__":

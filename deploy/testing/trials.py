@@ -34,7 +34,7 @@ TRIALS = [
     Trial("Browser pages", "every page's height, names and keyboard, at both widths"),
     Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),
-    Trial("Summer", "the demo school from May through the change of year to September; it keeps running after a named stage", "[STAGE]",
+    Trial("Summer", "the demo school through two summers; it keeps running after a named stage", "[STAGE]",
           program=(PYTHON, "Tests/Summer/trial.py")),
     Trial("Restore", "each service of the demo restored from a backup, with all pages compared",
           program=(*PYTEST, "Tests/Operations/restore.py")),
