@@ -147,7 +147,8 @@ struct ProfileRoutes: Sendable {
         let found = try await cabinet.database.read { transaction -> (OwnProfile, ProfileSafety, PasswordPolicy)? in
             guard let profile = try OwnProfile.read(id, now: now, in: transaction) else { return nil }
             let answered = try ProfileSafety.answered(by: id, in: transaction)
-            let children = profile.children.filter { answered.contains($0.id) }.map { (id: $0.id, name: $0.name) }
+            let family: [OwnProfile.Child] = profile.children + profile.leavers
+            let children = family.filter { answered.contains($0.id) }.map { (id: $0.id, name: $0.name) }
             let safety = ProfileSafety(
                 visit, try SecondFactor.read(of: id, in: transaction), try ConsentsOf.read(id, in: transaction), children: children,
                 snils: try SnilsBook.entry(of: id, in: transaction))

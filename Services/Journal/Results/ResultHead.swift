@@ -51,15 +51,18 @@ struct ResultHead: Sendable {
     /// Whether the reader has a permission about this child.
     func may(_ permission: Permission) -> Bool { powers.may(permission, shown.child.id) }
 
-    /// Returns the links to a present pupil's other pages; none for him and his family, whose menu has them.
+    /// Returns the links to the pupil's other pages; none for a present pupil and his family, whose menu has them.
     func otherPages(for visit: Visit) -> [LinkRow.Link] {
         let child: ChildRecord = shown.child
-        guard !isFamily, !child.hasLeft else { return [] }
+        guard !isFamily || child.hasLeft else { return [] }
         let hasGates: Bool = visit.schools.contains { $0.id == child.schoolID && $0.has(module: "entrance") }
         let pages: [(isOpen: Bool, title: String, address: String)] = [
-            (may(.seeDiary), visit.tr("Diary"), Routes.address("/journal/children/{child}/diary", child.id)),
             (
-                hasGates && may(.seeAttendance), visit.tr("Attendance"),
+                !child.hasLeft && may(.seeDiary), visit.tr("Diary"),
+                Routes.address("/journal/children/{child}/diary", child.id)
+            ),
+            (
+                !child.hasLeft && hasGates && may(.seeAttendance), visit.tr("Attendance"),
                 Routes.address("/access/children/{child}/attendance", child.id)
             ),
             (

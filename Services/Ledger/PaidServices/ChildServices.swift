@@ -171,6 +171,8 @@ struct ChildServices: Encodable, Sendable, Equatable {
     let hasSubscribed: Bool
     let offers: [ServiceShown]
     let hasOffers: Bool
+    /// Whose account it is; nil where `title` is only the number.
+    let holder: String?
 }
 
 extension ChildServices {
@@ -187,6 +189,7 @@ extension ChildServices {
             path: Routes.address("/ledger/children/{child}/services", account.personID),
             statementPath: Routes.address("/ledger/children/{child}/statement", account.personID),
             subscribed: subscribed.map { ServiceShown($0, reading, for: visit) },
-            hasSubscribed: !subscribed.isEmpty, offers: offers.map { ServiceShown($0, reading, for: visit) }, hasOffers: !offers.isEmpty)
+            hasSubscribed: !subscribed.isEmpty, offers: offers.map { ServiceShown($0, reading, for: visit) }, hasOffers: !offers.isEmpty,
+            holder: claim?.name)
     }
 }

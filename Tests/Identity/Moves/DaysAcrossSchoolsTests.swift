@@ -101,6 +101,8 @@ import Testing
             let transfer = "/identity/children/\(leaving.personID.text)/transfer"
             let profile = try await mother.get("/identity/profile").body
             #expect(profile.contains(transfer) && profile.contains("больше там не учится") && !profile.contains("Детей пока нет"))
+            #expect(profile.contains("/identity/children/\(leaving.personID.text)/deletion"))
+            #expect(profile.contains("href=\"/notifier/children\""))
             #expect(try await mother.get(transfer).body.contains("больше там не учится"))
         }
     }

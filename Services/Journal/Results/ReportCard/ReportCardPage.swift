@@ -69,7 +69,7 @@ struct ReportCardPage: Page {
     let pdf: String
     /// The address of the leaving papers; nil unless the pupil has left a school.
     let leaving: String?
-    /// The pupil's other pages, for the staff; a family has them in its menu.
+    /// The pupil's other pages, for a reader whose menu does not have them.
     let otherPages: [LinkRow.Link]
 }
 
