@@ -64,7 +64,8 @@ struct YearChangeRoutes: Sendable {
             root + "/preview", .changeYear, about: school, inputs: Self.papers,
             again: { try await YearPreviewPage(for: $0, database, errors: $1) }
         ) { try await forms.confirm($0) }
-        // A service of format 2 never follows the change.
-        book.awaitUpgrade(of: ["ledger", "canteen", "access", "journal", "notifier"], to: "0.4.0", at: root + "/preview", database)
+        // An older service would not keep the coming places, and so could prepare nothing after its upgrade.
+        let others: [String] = ["ledger", "canteen", "access", "journal", "notifier"]
+        book.awaitUpgrade(of: others, to: "0.6.0", at: root + "/preview", database)
     }
 }
