@@ -71,6 +71,7 @@ UNLINKED = [
     ("/ledger/schools/_/certificate-register", {"accountant"}, "at a school that certificates pay"),
     ("/journal/(schools|classes)/_/new-year(/clubs)?|/journal/groups/_/next-year", {"curator", "director"},
      "once the change of year is scheduled"),
+    ("/identity/classes/_/newcomers/invitations", {"curator"}, "once the class expects newcomers"),
     ("/canteen/schools/_/year-change", {"kitchen"}, "after the change of year"),
     # The permission is held, and the page is empty for this reader.
     ("/access/attendance", HEADS, "of own children"),
@@ -255,7 +256,7 @@ def test_a_leavers_mother_finds_money_refund_marks_and_papers(demo, walk, visito
         "Выписка по счёту": re.compile(r"3\s?000"), "Вернуть остаток со счёта": "Отправить заявление",
         "Оценки": "Успеваемость", "Документы для новой школы": "Справка об обучении",
     }.items():
-        page.locator("main").get_by_role("link", name=link, exact=True).click()
+        page.locator("main details a", has_text=link).click()
         expect(page.locator("main")).to_contain_text(words)
         page.locator(".tabs-foot").get_by_role("link", name="Мои дети").click()
     assert walk(demo.sign_in(leaver, PASSWORD)).unreached(MOTHER) == []
