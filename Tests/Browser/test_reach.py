@@ -63,6 +63,7 @@ UNLINKED = [
     ("/identity/family/consents", EVERYBODY, "while a consent for letters is missing"),
     ("/identity/mergings", {"curator", "organiser"}, "once two accounts were merged"),
     ("/journal/children/_/leaving", FAMILY, "once the pupil leaves"),
+    ("/journal/children/_/marks", FAMILY | HEADS | {MOTHER}, "once the period has a mark"),
     ("/journal/children/_/clubs", FAMILY | HEADS, "in the diary of a member of a club"),
     ("/access/children/_/early-leave", FAMILY | HEADS, "where the school's rule covers the pupil"),
     ("/ledger/children/_/subsidies", {"guardian", MOTHER}, "in the statement of a child with a subsidy"),
