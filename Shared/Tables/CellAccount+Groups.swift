@@ -38,7 +38,7 @@ extension CellAccount {
         }
     }
 
-    /// The guesses, of which those that differ only in their row are one.
+    /// The guesses, of which those that differ only in their row are one. Totals that disagree come first.
     public var repeatedGuesses: [Repeated] {
         var joined: [Repeated] = []
         var places: [Sentence: Int] = [:]
@@ -60,7 +60,8 @@ extension CellAccount {
                 joined.append(Repeated(sentence: guess))
             }
         }
-        return joined
+        let totals: [Repeated] = joined.filter { $0.sentence.text == Self.differingTotal }
+        return totals + joined.filter { $0.sentence.text != Self.differingTotal }
     }
 
     /// Names several places of one kind; nil for a kind that is never joined.

@@ -23,6 +23,7 @@ public struct FileColumns: Sendable, Equatable {
         let sheet = file.sheets[fit.sheet]
         let layout = Layout(fit.header, of: kind, above: sheet.rows[fit.header.rows.upperBound...])
         let below = sheet.rows.dropFirst(fit.header.rows.upperBound).prefix(20)
+            .filter { SideRow($0.cells) != .numbering }
         var seen: Set<HeaderName> = []
         columns = fit.header.titles.enumerated().compactMap { index, title in
             guard !title.isEmpty, seen.insert(HeaderName(title)).inserted else { return nil }

@@ -2,7 +2,7 @@
 struct Layout {
     /// How well a title names a field; the best comes first.
     private enum Match: Comparable {
-        case said, key, title, shortened, ofParent, longer, counter
+        case said, key, title, shortened, ofParent, longer, lesser, counter
     }
 
     private static let counters = Set(
@@ -35,7 +35,8 @@ struct Layout {
             guard column != counter else { continue }
             let claimed: Int = claims.count
             for field in kind.columns.indices {
-                if let match = Self.match(readings, kind.columns[field], of: kind) { claims.append((match, field, column)) }
+                guard let match = Self.match(readings, kind.columns[field], of: kind) else { continue }
+                claims.append((match != .said && Self.isLesser(readings, in: kind) ? .lesser : match, field, column))
             }
             guard claims.count == claimed else { continue }
             claims += Self.fields(withLonger: readings, of: kind).map { (.longer, $0, column) }
@@ -69,6 +70,10 @@ struct Layout {
         }
         findClassHalf(kind, rows)
         doubtBeginnings(kind, rows)
+    }
+
+    private static func isLesser(_ readings: Header.Readings, in kind: TableKind) -> Bool {
+        kind.lesser.contains(readings.whole) || readings.bare.contains(where: kind.lesser.contains)
     }
 
     /// Returns the indices of the fields that a title names once its further words are dropped.

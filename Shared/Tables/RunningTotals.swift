@@ -5,10 +5,16 @@ import Kernel
 struct RunningTotals {
     /// The beginnings of the titles of columns that count things.
     private static let quantities: [String] = ["колич", "кол-во", "экз", "балл", "час"]
+    private static let blanks: Set<String> = ["", "-", "–", "—", "нет", "Нет"]
 
     private let summed: [TableKind.Column]
     private let blocks: [String]
+    private let columns: [TableKind.Column]
     private var count: RunningSum = RunningSum()
+    /// The rows that begin a person: a merged name may stand beside a row for each parent.
+    private var people: RunningSum = RunningSum()
+    /// The rows that have a value in a column, by its key: «Итого льготников» counts the cells of «Льгота».
+    private var filled: [String: RunningSum] = [:]
     private var sums: [String: RunningSum] = [:]
     private var block: [String] = []
 
@@ -17,6 +23,7 @@ struct RunningTotals {
             if case .decimal = column.value { return true }
             return column.gives.isEmpty && Self.quantities.contains(where: column.title.hasPrefix)
         }
+        columns = kind.columns
         blocks = kind.columns.filter(\.isBlockwise).map(\.key)
     }
 
@@ -25,6 +32,10 @@ struct RunningTotals {
         if own != block { beginPart() }
         block = own
         count.add(1)
+        if !columns.contains(where: { row.continued.contains($0.key) && $0.isName }) { people.add(1) }
+        for column in columns where !Self.blanks.contains(row[column.key]) {
+            filled[column.key, default: RunningSum()].add(1)
+        }
         for column in summed where !row[column.key].isEmpty {
             sums[column.key, default: RunningSum()].add(Totals.number(in: row[column.key]) ?? 0)
         }
@@ -32,6 +43,8 @@ struct RunningTotals {
 
     mutating func beginPart() {
         count.beginPart()
+        people.beginPart()
+        for key in Array(filled.keys) { filled[key]?.beginPart() }
         for key in Array(sums.keys) { sums[key]?.beginPart() }
     }
 
@@ -54,12 +67,21 @@ struct RunningTotals {
         guard below.isEmpty else { return below }
         guard let stated = StatedTotal(cells, label: label).number else { return [] }
         let known: [RunningSum] = summed.compactMap { sums[$0.key] }
-        if (known + [count]).contains(where: { $0.read(for: stated) == stated }) { return [(stated, stated)] }
+        let counts: [RunningSum] = [count, people] + filledCells(namedBy: words)
+        if (known + counts).contains(where: { $0.read(for: stated) == stated }) { return [(stated, stated)] }
         let isAmount: Bool = amount != nil || Int("\(stated)") == nil
         if isAmount { return known.count == 1 ? [(stated, known[0].read(for: stated))] : [] }
         // Below a column of numbers that is not read, it is the sum of that column.
         let place: Int? = cells.indices.first { $0 > label && Totals.number(in: cells[$0]) != nil }
         let isForeign: Bool = place.map { !shape.used.contains($0) && $0 < shape.targets.count } ?? false
-        return isForeign && !Totals.countsRecords(cells[label]) ? [] : [(stated, count.read(for: stated))]
+        return isForeign && !Totals.countsRecords(cells[label]) ? [] : [(stated, people.read(for: stated))]
+    }
+
+    /// Returns the counts of the columns that a total names by one of their titles: «Всего выдано карт».
+    private func filledCells(namedBy words: [String]) -> [RunningSum] {
+        let stems: Set<Substring> = Set(words.filter { $0.count >= 4 }.map { $0.prefix(4) })
+        return columns.filter { column in
+            !column.isName && column.titles.contains { !$0.contains(" ") && stems.contains($0.prefix(4)) }
+        }.compactMap { filled[$0.key] }
     }
 }

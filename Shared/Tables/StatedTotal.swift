@@ -50,6 +50,8 @@ public struct StatedTotal: Sendable, Equatable {
 }
 
 extension CellAccount {
+    static let differingTotal: String = "The total in row %@ says %@, but what was read comes to %@."
+
     /// Records a total as unused, and says whether it agrees with what was read.
     ///
     /// - Parameters:
@@ -72,7 +74,7 @@ extension CellAccount {
         skip(row: row, of: sheet, cells: cells, why: Sentence("It is a total. It differs from what was read."))
         guess(
             Sentence(
-                "The total in row %@ says %@, but what was read comes to %@.",
+                Self.differingTotal,
                 sheet.isEmpty ? "\(row)" : "\(row) («\(sheet)»)", CellValue.decimal.shown("\(stated)"),
                 CellValue.decimal.shown("\(read)")))
     }

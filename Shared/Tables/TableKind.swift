@@ -64,6 +64,8 @@ public struct TableKind: Sendable {
     let takesEverySheet: Bool
     /// Whether its importer reads ``Table/headings`` itself, and names those that it does not use.
     var readsHeadings: Bool = false
+    /// The titles that fill their column only where no other title of the file does.
+    var lesser: Set<HeaderName> = []
     /// A school's own column keys, by title; an empty key skips the column.
     var said: [HeaderName: String] = [:]
     /// Whether any of its columns is a parent's. If none is, «ФИО (матери)» is not its «ФИО».
@@ -81,6 +83,13 @@ public struct TableKind: Sendable {
     public func readingHeadings() -> TableKind {
         var kind: TableKind = self
         kind.readsHeadings = true
+        return kind
+    }
+
+    /// Returns this kind with some of its titles giving way, without a question, to any other title of their column.
+    public func preferringOthers(to titles: [String]) -> TableKind {
+        var kind: TableKind = self
+        kind.lesser = Set(titles.map { HeaderName($0) })
         return kind
     }
 

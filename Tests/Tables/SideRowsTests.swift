@@ -58,6 +58,14 @@ import Testing
         #expect(read.account.groups.map(\.place.description) == ["Rows 2, 6", "Row 3", "Rows 8, 9, 10, 11", "Row 12"])
     }
 
+    @Test("A total may count the filled cells of a column that it names") func filledCells() throws {
+        let kind: TableKind = TableKind(
+            "meals", [.init("name", "ФИО", value: .line), .init("category", "категория", "льгота", value: .line)])
+        let rows: String = "ФИО;Льгота\nАгеев Иван;м/д\nБелов Олег;нет\nГусев Лев;ОВЗ\n"
+        #expect(try table(rows + "Итого льготников;2", as: kind).account.guesses.isEmpty)
+        #expect(try table(rows + "Итого;2", as: kind).account.guesses.count == 1)
+    }
+
     @Test("A total is compared with the rows or a column, of its part or of the whole list") func compared() throws {
         let read: Table = try table(
             """
