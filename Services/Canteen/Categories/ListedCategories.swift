@@ -160,20 +160,31 @@ struct ListedCategories {
         account.skip(table.place(ofLine: heading.line), cells: heading.cells, why: why)
     }
 
-    /// Returns the refusal for a list in which a column that is not read tells the children's categories apart.
+    /// Returns the refusal for a list in which another column tells who has which category, or who has none.
     private func strayColumn(in children: [Table.Row]) -> Sentence? {
         func named(_ text: String) -> MealCategory? { WrittenCategory(text).one(of: categories) }
-        let used: Set<Int> = Set(table.places.values)
+        // «Основание» is read as the document, but schools write categories there too.
+        let used: Set<Int> = Set(table.places.filter { $0.key != "document" }.values)
         for place in table.header.indices where !used.contains(place) {
             let cells: Set<String> = Set(children.prefix(500).map { $0.cells.dropFirst(place).first ?? "" })
             let isTelling: Bool =
                 named(table.header[place]) != nil && cells.count > 1
                 || cells.contains { named($0) != nil } && cells.contains { named($0) != chosen || chosen == nil }
-            guard isTelling else { continue }
+            guard isTelling || Self.tellsWhoHasNone(cells, under: table.header[place]) else { continue }
             return Sentence(
                 "The column «%@» seems to tell the categories apart. Name them in one column «Категория».",
                 table.header[place])
         }
         return nil
+    }
+
+    /// Whether a column says «платно» of somebody, or gives some children a ground or a «да» and others nothing.
+    private static func tellsWhoHasNone(_ cells: Set<String>, under title: String) -> Bool {
+        let written: [WrittenCategory] = cells.map(WrittenCategory.init)
+        if written.contains(where: \.meansPaying) { return true }
+        guard written.contains(where: \.meansNone) else { return false }
+        let isOfBenefit: Bool = ["льгот", "бесплат"].contains { title.folded.contains($0) }
+        let hasGround: Bool = WrittenCategory(title).isGround
+        return written.contains { $0.isGround || $0.meansYes && (isOfBenefit || hasGround) }
     }
 }

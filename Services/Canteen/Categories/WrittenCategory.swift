@@ -47,10 +47,14 @@ struct WrittenCategory {
     /// Whether it says that there is no category: nothing, a dash, «нет», «платно».
     var meansNone: Bool {
         guard !words.isEmpty else { return text.allSatisfy { "-–— ".contains($0) } }
+        return meansPaying || ["нет", "0", "не имеет", "отсутствует"].contains(words.joined(separator: " "))
+    }
+
+    /// Whether it says that the family pays, under whatever title it stands.
+    var meansPaying: Bool {
         let phrases: [String] = [
-            "нет", "0", "нет льготы", "нет льгот", "без льготы", "без льгот", "без категории", "не имеет",
-            "отсутствует",
-            "платно", "платники", "платное питание", "родительская плата",
+            "нет льготы", "нет льгот", "без льготы", "без льгот", "без категории", "платно", "платное", "платник",
+            "платники", "платное питание", "родительская плата", "за родительскую плату",
         ]
         return phrases.contains(words.joined(separator: " "))
     }
@@ -68,6 +72,9 @@ struct WrittenCategory {
 
     /// Whether it has one of the usual grounds, whether the school has a category for it or not.
     var namesGround: Bool { !stems.isDisjoint(with: Self.grounds) }
+
+    /// Whether it is nothing but such grounds: «опека», but not «Справка органа опеки».
+    var isGround: Bool { !stems.isEmpty && stems.isSubset(of: Self.grounds) }
 
     /// Whether it is denied or asked about: «не многодетная», «ОВЗ?».
     var isDoubted: Bool { text.contains("?") || !stems.isDisjoint(with: Self.negations) }

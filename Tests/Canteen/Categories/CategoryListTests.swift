@@ -82,6 +82,18 @@ struct CategoryListTests {
     }
 
     @Test(
+        "SM-2: a column that tells who has no free meals keeps the category beside the file from everybody",
+        arguments: [
+            ("Основание", "многодетные", "", "!!"), ("Основание", "многодетные", "ОВЗ", "!!"),
+            ("Питание", "бесплатно", "платно", "!!"), ("Льготник", "да", "нет", "!!"), ("СВО", "+", "", "!!"),
+            ("Примечание", "опека", "", "!!"), ("Основание", "многодетные", "м/д", "00"),
+            ("Основание", "Удостоверение многодетной семьи", "", "00"), ("Заявление", "да", "", "00"),
+        ])
+    func otherColumn(title: String, first: String, second: String, verdicts: String) throws {
+        #expect(try read("ФИО;Класс;\(title)\nАгеев Иван;5А;\(first)\nБелов Олег;5А;\(second)\n") == verdicts)
+    }
+
+    @Test(
         "A term may stand in one cell",
         arguments: [
             ("с 01.09.2026 по 31.05.2027", "2026-09-01 2027-05-31"), ("01.09.26-31.05.27", "2026-09-01 2027-05-31"),
