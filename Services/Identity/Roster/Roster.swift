@@ -167,6 +167,10 @@ struct Roster: Sendable {
             }
         case .contacts: contacts += lines(table, { [try SchoolContactLine($0)] }) { $0.school + $0.contact.question + $0.contact.name }
         }
+        if let place = table.places["pupil_number"], table.header[place].folded.contains("идентификатор") {
+            for index in pupils[before.pupils...].indices { pupils[index].content.hasIdentifier = true }
+            for index in guardians[before.guardians...].indices { guardians[index].content.hasIdentifier = true }
+        }
         accounted.account.noteFurtherPhones(in: table, beside: guardians[before.guardians...])
         accounted.account.notePast(of: pupils[before.pupils...], in: table)
         let (children, adults) = (pupils[before.pupils...].map(\.content), guardians[before.guardians...].map(\.content))

@@ -7,13 +7,13 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
 
     var table: TableKind {
         switch self {
-        case .pupils: Self.ofPupils
-        case .guardians: Self.ofGuardians
+        case .pupils: Self.ofPupils.preferringOthers(to: Self.identifiers)
+        case .guardians: Self.ofGuardians.preferringOthers(to: Self.identifiers)
         case .staff: Self.ofStaff
         case .contacts: Self.ofContacts
         case .schools: Self.ofSchools
         case .classes: Self.ofClasses
-        case .families: Self.ofFamilies
+        case .families: Self.ofFamilies.preferringOthers(to: Self.identifiers)
         }
     }
 
@@ -26,6 +26,8 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
     }
 
     static let pupil = ["ученика", "учащегося", "обучающегося", "ребёнка", "воспитанника"]
+    /// Another system's identifier is a pupil's number only in a list that has no other.
+    private static let identifiers: [String] = titles(["идентификатор"], of: pupil, alone: true)
     private static let guardian = [
         "родителя", "законного представителя", "представителя", "родителя законного представителя", "матери", "отца",
     ]
@@ -84,7 +86,8 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
                 isRequired: column.key == "class" || column.isRequired && column.key != "birth_date",
                 gives: column.gives,
                 isBlockwise: column.isBlockwise)
-        })
+        }
+    ).preferringOthers(to: identifiers)
 
     /// A child and its adults in one row. The child may be named by its number alone, and needs no birth date if it is there already.
     private static let ofFamilies = TableKind(

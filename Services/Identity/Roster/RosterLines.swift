@@ -172,6 +172,8 @@ struct PupilLine: Equatable, Sendable {
     /// The day of admission to the school. Like the address it is no part of the ``fingerprint``: many lists lack both.
     private(set) var admittedOn: Day?
     private(set) var address: String?
+    /// Whether the number is another system's identifier, which a command never puts in place of the school's own.
+    var hasIdentifier: Bool = false
 
     static let longestAddress: Int = 300
     static let noBirthDate: String = "No pupil was born on this day: check the year."
@@ -230,6 +232,8 @@ struct GuardianLine: Equatable, Sendable {
     }
 
     let child: Child
+    /// Whether the child's number is another system's identifier, by which the school may not know the child.
+    var hasIdentifier: Bool = false
     /// The code of the child's school, whose numbers the line has; a list may leave it out.
     var school = ""
     /// Empty until it is known who is meant, where the list gives no number.

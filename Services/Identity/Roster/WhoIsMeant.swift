@@ -61,6 +61,7 @@ struct WhoIsMeant: Sendable {
     func pupils(_ lines: [Roster.Line<PupilLine>], in transaction: borrowing Transaction) throws -> Understood<PupilLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
         let code = understood.lines.first?.content.school ?? ""
+        if scope == nil { try keepOwnNumbers(in: &understood, at: code, in: transaction) }
         try TakenNumbers(school: code).refuse(in: &understood, NumberClaim.init, in: transaction)
         let index = try PupilIndex.read(of: code, in: transaction)
         let strangers = try scope?.strangers(in: transaction) ?? []
@@ -108,6 +109,18 @@ struct WhoIsMeant: Sendable {
         try ListNumbers.free(of: RosterKnown.people(renumbered, at: school, in: transaction).values.map(\.id), at: school, in: transaction)
         try LastYearsPlaces(of: good.map(\.content.person.number), at: school, in: transaction).refuse(in: &understood)
         return understood
+    }
+
+    /// Leaves a pupil the number that the school has for him where a line has only an identifier: no command can ask.
+    private func keepOwnNumbers(
+        in understood: inout Understood<PupilLine>, at code: String, in transaction: borrowing Transaction
+    ) throws {
+        guard understood.lines.contains(where: \.content.hasIdentifier) else { return }
+        let index: PupilIndex = try PupilIndex.read(of: code, in: transaction)
+        for (place, line) in understood.lines.enumerated() where line.content.hasIdentifier {
+            guard let own = index.otherNumber(of: line.content) else { continue }
+            understood.lines[place].content.person.number = own
+        }
     }
 
     /// The refusal for a changed number. A page that finds it in the report asks whether the pupils are the same.
@@ -175,7 +188,13 @@ struct WhoIsMeant: Sendable {
         let entered = Dictionary(pupils.map { ("\($0.number) \($0.file)", $0.content.person.number) }) { first, _ in first }
         for var line in lines {
             line.content.school = code
-            switch line.content.child {
+            var child: GuardianLine.Child = line.content.child
+            if line.content.hasIdentifier, case .number(let written, let name?) = child,
+                !index.numbers.contains(index.numbers.padded(written))
+            {
+                child = .name(name, line.content.childsClass)
+            }
+            switch child {
             case .line(let row):
                 guard let number = entered["\(row) \(line.file)"] else {
                     // The child's own line says why; one that repeats the child has nothing said of it yet.

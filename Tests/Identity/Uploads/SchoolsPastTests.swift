@@ -65,6 +65,27 @@ import Testing
         }
     }
 
+    @Test("A command's list with «Идентификатор» doubles nobody whom the school knows by another number")
+    func identifier() async throws {
+        try await story { _, _ in
+            let code: String = try #require(try await texts("select code from school").first)
+            let anna: String = "\(code);7Б;Ветрова Анна Михайловна;07.03.2013"
+            let lists: [String] = [
+                "Идентификатор;Номер личного дела;Школа;Класс;ФИО;Дата рождения\n7000001;P1;\(anna)",
+                "Идентификатор;Школа;Класс;ФИО;Дата рождения\n7000001;\(anna)",
+                "Школа;Идентификатор ученика;ФИО ученика;ФИО родителя\n\(code);7000001;Ветрова Анна;Юдина Ия Львовна",
+            ]
+            let numbers: SQL = "select p.roster_number from pupil u join person p on p.id = u.person_id order by 1"
+            let before: [String] = try await texts(numbers)
+            for list in lists {
+                let roster: Roster = try Roster(files: [("list.csv", list)])
+                let report = try await ImportRoster(roster: roster).run(school.database, school.outbox)
+                #expect(report.badLines.isEmpty && !roster.hasDoubts)
+                #expect(try await texts(numbers) == before)
+            }
+        }
+    }
+
     @Test("A pupil who has changed classes gets the day of admission for his first class")
     func moved() async throws {
         try await story { browser, place in
