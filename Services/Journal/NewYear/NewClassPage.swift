@@ -136,6 +136,7 @@ extension NewClassPage {
         switch reason {
         case .entered, .accepted, .taughtPupils: nil
         case .wouldBeIdle: visit.tr("Would have no gradebook otherwise")
+        case .hasTime: visit.tr("This grade's teacher would have too many lessons")
         case .taughtGrade: visit.tr("From this grade's last year")
         case .finishedPrimary: visit.tr("From last year's fourth grade")
         }

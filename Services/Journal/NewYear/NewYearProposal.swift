@@ -23,6 +23,8 @@ struct NewYearProposal: Sendable {
             case finishedPrimary
             /// The teacher's pupils have gone, and he would have no gradebook otherwise.
             case wouldBeIdle
+            /// The teacher of this grade would have too many lessons, and this one has room.
+            case hasTime
         }
 
         let group: ClassGroup

@@ -27,7 +27,36 @@ struct ProposedTeachers {
             }
         }
         for teacher in proposal.lastYearsTeachers where !busy.contains(teacher) { employ(teacher, in: &all) }
+        relieve(&all)
         return all
+    }
+
+    /// Hands an overloaded teacher's gradebooks of pupils who are new to him to colleagues of the same subject.
+    private func relieve(_ all: inout [[Book]]) {
+        let places: [(place: Int, index: Int)] = all.indices.flatMap { place in all[place].indices.map { (place, $0) } }
+        let shares: [TeacherLoads.Share] = places.map { place, index in
+            let one: NewYearProposal.NewClass = proposal.classes[place]
+            let book: Book = all[place][index]
+            // A group of several classes stands among the gradebooks of each.
+            let isCounted: Bool = book.group.classIDs.first == one.record.id
+            let hours: Int = one.week.count { $0.group == book.group.id && $0.subject == book.subject }
+            let isMovable: Bool = book.teacher?.reason == .taughtGrade && book.group.classIDs.count == 1
+            return TeacherLoads.Share(
+                schoolClass: one.record.id, hours: isCounted ? hours : 0, teacher: book.teacher?.id,
+                colleagues: isMovable ? colleagues(for: book, of: one, beside: all[place]) : [])
+        }
+        for ((place, index), teacher) in zip(places, TeacherLoads.relieved(shares)) {
+            if let teacher, teacher != all[place][index].teacher?.id { all[place][index].teacher = (teacher, .hasTime) }
+        }
+    }
+
+    /// Returns who taught a subject at the class's level of school, and has no other group of it in this class.
+    private func colleagues(for book: Book, of one: NewYearProposal.NewClass, beside books: [Book]) -> [UUID] {
+        let isPrimary: Bool = one.record.name.grade <= 4
+        let beside: [UUID] = books.filter { $0.subject == book.subject }.compactMap(\.teacher?.id)
+        return proposal.records.filter { ($0.name.grade <= 4) == isPrimary }
+            .flatMap { proposal.last.teachers(of: book.subject, in: $0.id) }.withoutRepeats
+            .filter { proposal.staffIDs.contains($0) && !beside.contains($0) }
     }
 
     /// Teachers of the primary school do not follow their pupils into the fifth grade, and the subgroups of one subject
