@@ -14,6 +14,8 @@ struct ServicesReading: Sendable {
     let dues: [ServiceDue]
     /// The ids of those that are offered to him by grade and class.
     let offered: Set<UUID>
+    /// What a scheduled change of year will end.
+    let comingEnd: ComingEnd?
 
     func service(_ id: UUID) -> PaidService? { services.first { $0.id == id } }
 
@@ -50,6 +52,7 @@ extension Transaction {
         let subscriptions = try subscriptions(.accounts(accounts.map(\.id)))
         let dues = try serviceDues(.accounts(accounts.map(\.id)))
         let pupils = try Directory.children(children, in: self)
+        let ends: [UUID: ComingEnd] = try subscriptions.isEmpty ? [:] : ComingEnd.of(accounts, in: self)
         // Two days only where the children's schools stand on both sides of midnight.
         var services: [Day: [PaidService]] = [:]
         for day in Set(accounts.map(\.today)) {
@@ -65,7 +68,7 @@ extension Transaction {
             let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
             return ServicesReading(
                 account: account, services: ofSchool + elsewhere, subscriptions: own, dues: dues.filter { $0.accountID == account.id },
-                offered: Set(offered.map(\.id)))
+                offered: Set(offered.map(\.id)), comingEnd: ends[account.personID])
         }
     }
 }
@@ -152,9 +155,16 @@ extension Visit {
         }
         guard subscription.endsOn == nil else { return nil }
         if service.rhythm == .visit { return tr("Charged when the teacher notes a lesson.") }
-        return service.next(after: today, startsOn: subscription.startsOn).map {
-            tr("%@ is charged on %@", money($0.amount), date($0.first))
+        // A month is charged some time after it has begun, and waits for a change of year.
+        let isBegun: Bool = reading.dues.contains { $0.serviceID == service.id && $0.last >= today }
+        let isAwaited: Bool = service.rhythm == .month && !isBegun && service.isOffered(on: today)
+        let running: ServicePeriod? = isAwaited ? service.period(holding: today, startsOn: subscription.startsOn) : nil
+        guard let period = running ?? service.next(after: today, startsOn: subscription.startsOn) else { return nil }
+        if let end = reading.comingEnd, end.day <= period.first, end.ends(service) {
+            return tr("It ends with the change of year; nothing more is charged.")
         }
+        guard running == nil else { return tr("%@ for this month will be charged soon", money(period.amount)) }
+        return tr("%@ is charged on %@", money(period.amount), date(period.first))
     }
 }
 

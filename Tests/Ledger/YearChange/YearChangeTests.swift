@@ -213,6 +213,13 @@ private struct ChangingSchool: Sendable {
         #expect(try await round.tell(at: first - 86_400) == 1)
         #expect(try await round.tell(at: first - 3_600) == 0)
         #expect(try await told() == expected)
+        let readings: [ServicesReading] = try await school.database.read {
+            try $0.servicesReadings(of: [school.egor, school.timur], at: first - 3_600 * 20)
+        }
+        let ending: [[String]] = readings.map { reading in
+            reading.services.filter { reading.comingEnd?.ends($0) == true }.map(\.title)
+        }
+        #expect(ending == [["Услуга 1"], []])
         try await year.turn(version: 3, .applied, times: 1, at: first)
         #expect(try await round.tell(at: first) == 1)
         #expect(try await told() == expected)
