@@ -137,8 +137,9 @@ struct GateLog: Sendable {
 }
 
 extension Visit {
-    /// Returns the label beside a name at the gate: the class, «staff», or «not of this school».
+    /// Returns the label beside a name at the gate: the class, «staff», or why he is neither.
     func group(of person: Reader) -> String? {
-        person.hasLeft ? tr("not of this school") : person.isPupil ? person.className?.description : tr("staff")
+        if person.hasLeft { return person.isLeaver ? tr("no longer a pupil") : tr("not of this school") }
+        return person.isPupil ? person.className?.description : tr("staff")
     }
 }

@@ -51,6 +51,12 @@ extension InsideList {
                     select r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
                         select received_at, card from reading
                         where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
+                            and not exists (
+                                -- A leaver's card stands among the refusals, with his name.
+                                select from refusal f
+                                where f.school_id = \(school) and f.day >= \(today - 1) and f.device_id = device.id
+                                    and f.occurred_at = reading.occurred_at and f.card = reading.card
+                                    and f.reason = 'unknownCard' and f.person_id is not null)
                         offset 0) r
                     where device.school_id = \(school) order by r.received_at desc limit 10
                     """, as: Date.self, String.self, String.self),

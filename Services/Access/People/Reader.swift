@@ -14,6 +14,8 @@ struct Reader: Sendable, Equatable {
     let isPupil: Bool
     let accent: Accent?
     let hasLeft: Bool
+    /// Whether he is a pupil who has left, and this school was his last.
+    let isLeaver: Bool
 
     init(_ child: ChildRecord, at school: UUID) {
         id = child.id
@@ -23,6 +25,7 @@ struct Reader: Sendable, Equatable {
         isPupil = true
         accent = child.accent
         hasLeft = child.hasLeft || child.schoolID != school
+        isLeaver = child.hasLeft && child.schoolID == school
     }
 
     init(_ person: PersonRecord, hasLeft: Bool) {
@@ -33,6 +36,7 @@ struct Reader: Sendable, Equatable {
         isPupil = false
         accent = nil
         self.hasLeft = hasLeft
+        isLeaver = false
     }
 
     /// These people, by identifier, wherever they are now.

@@ -19,12 +19,18 @@ struct YearChangeLine: Page {
     init(for visit: Visit, _ database: Database) async throws {
         let id = try visit.uuid("school")
         let leftover = LeftoverBooks(school: id, today: visit.today)
-        let (school, pupils, books) = try await database.read { tx in
-            try (Directory.school(id, in: tx), FindCards(school: id).pupils(in: tx), leftover.counts(in: tx))
+        let (school, pupils, books, ahead) = try await database.read { tx in
+            try (
+                Directory.school(id, in: tx), FindCards(school: id).pupils(in: tx), leftover.counts(in: tx),
+                Self.ahead(at: id, in: tx)
+            )
         }
         guard let school else { throw Problem.notFound }
-        let without = pupils.filter(\.hasNone)
-        let youngest = without.count { $0.className?.grade == 1 }
+        let coming: ComingClasses? = ahead?.coming
+        let without = pupils.filter { $0.hasNone && coming?.leavers.contains($0.id) != true }
+        let youngest = without.count { pupil in
+            (coming?.classID(of: pupil.id).flatMap { ahead?.grades[$0] } ?? pupil.className?.grade) == 1
+        }
         var parts: [String] = []
         if school.has(module: "entrance") || school.has(module: "canteen") {
             parts.append(
@@ -37,5 +43,14 @@ struct YearChangeLine: Page {
         (withoutCard, firstGradersWithoutCard) = (without.count, youngest)
         (booksOfLeavers, oldTextbooks) = (books.ofLeavers, books.oldTextbooks)
         text = parts.joined(separator: " ")
+    }
+
+    /// Returns the places of a scheduled change of year and each class's grade; nil unless one is scheduled.
+    private static func ahead(
+        at school: UUID, in tx: borrowing Transaction
+    ) throws -> (coming: ComingClasses, grades: [UUID: Int])? {
+        guard let coming = try Directory.comingYear(at: school, in: tx) else { return nil }
+        let classes: [ClassRecord] = try Directory.classes(ofSchool: school, in: tx)
+        return (coming, Dictionary(classes.map { ($0.id, $0.name.grade) }) { $1 })
     }
 }

@@ -145,6 +145,8 @@ import Testing
             #expect(try await school.database.rows("select count(*) from passage", as: Int.self) == [0])
             let card = SchoolWithLibrary.gateCard(0)
             #expect(try await keeper.get("\(here)/by-hand?who=\(card)").body.contains("выбыл из школы: Белова Маша"))
+            let desk = try await keeper.get("\(here)/inside?who=\(card)").body
+            #expect(desk.contains("больше не учится") && !desk.contains("незнакомая карта"))
             let (other, otherGuard) = try await school.neighbour()
             let next = try await school.browser(client, otherGuard)
             for page in ["by-hand", "inside", "log"] {
