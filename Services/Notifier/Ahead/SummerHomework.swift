@@ -30,6 +30,8 @@ struct SummerHomework {
 
     /// Returns `union all` with some columns of each subject's last lesson, if that set homework without a day.
     ///
+    /// A later lesson of the old year's timetable has used it up, as in the diary, even if nobody wrote that one down.
+    ///
     /// - Parameter last: until which day of September the first lesson may still be ahead.
     func forFirstLessons(_ columns: SQL, untilSeptember last: Int) -> SQL {
         guard day.month == 8 || day.month == 9 && day.day <= last else { return "" }
@@ -37,7 +39,11 @@ struct SummerHomework {
             union all select \(columns) from (
                 select distinct on (person_id, subject) * from (\(lessons)) summer
                 where day >= \(july - 50) order by person_id, subject, day desc, number desc) latest
-            where due_on is null and homework is not null
+            where due_on is null and homework is not null and not exists (
+                select from class_day d cross join lateral jsonb_array_elements(d.lessons) later
+                where d.class_id in (latest.class_id, latest.group_id) and d.day > latest.day and d.day < \(july)
+                    and later ->> 'subject' = latest.subject and later ->> 'isCancelled' is distinct from 'true'
+                    and coalesce((later ->> 'groupID')::uuid = latest.group_id, latest.group_id is null))
             """
     }
 

@@ -71,7 +71,14 @@ import Testing
                 """
                 insert into lesson_record (lesson_id, class_id, day, number, subject, homework, due_on, version) values
                     (\(UUID.v7()), \(school.schoolClass), \(may), 1, 'Биология', 'Гербарий', \(first), 1),
-                    (\(UUID.v7()), \(school.schoolClass), \(may), 2, 'Литература', 'Список на лето', null, 1)
+                    (\(UUID.v7()), \(school.schoolClass), \(may), 2, 'Литература', 'Список на лето', null, 1),
+                    (\(UUID.v7()), \(school.schoolClass), \(may), 3, 'Математика', 'Задача 706', null, 1)
+                """)
+            // Mathematics had one more lesson in May, which nobody wrote down.
+            try tx.execute(
+                """
+                insert into class_day (class_id, day, lessons, version)
+                values (\(school.schoolClass), \(may + 1), '[{"subject": "Математика", "isCancelled": false}]', 1)
                 """)
         }
         let seen: [[String]] = try await school.database.read { [school] tx in
