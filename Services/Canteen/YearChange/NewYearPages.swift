@@ -54,8 +54,14 @@ struct NewYearLine: Page {
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
-        let review = try await database.read { try YearReview.of(school, in: $0) }
+        let (isScheduled, review) = try await database.read { tx in
+            try (Directory.comingYear(at: school, in: tx) != nil, YearReview.of(school, in: tx))
+        }
         title = visit.tr("Meals in the new school year")
+        guard !isScheduled else {
+            text = visit.tr("Once the menu is published, class teachers can make the new classes' requests.")
+            return
+        }
         guard let review, !review.classes.isEmpty else {
             text = visit.tr("Rations and requests need no checking.")
             return
