@@ -40,9 +40,9 @@ extension ClassPeoplePage {
         let viewer = visit.viewer
         let today = visit.today
         let read = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx), let schoolClass = record.classID, !record.hasLeft else {
-                throw Problem.notFound
-            }
+            guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
+            // A newcomer is in no class before the change of year: his own identifier names none.
+            let schoolClass: UUID = record.classID ?? child
             let pupils = try Directory.pupils(of: schoolClass, in: tx)
             let teachings = try Teachings(of: child, schoolClass, school: record.schoolID, on: today, in: tx)
             return Reading(
