@@ -51,6 +51,23 @@ def test_a_list_is_dropped_looked_at_and_loaded(visitor, tmp_path):
     assert download.value.suggested_filename == "not-loaded.xlsx"
 
 
+def test_a_class_list_gets_its_birthdays_in_the_preview(visitor, tmp_path):
+    file = tmp_path / "Класс.csv"
+    file.write_text("ФИО;Класс\nБездатов Илья;5А\nИтого: 1;\n", encoding="utf-8")
+    page = visitor("curator", size=PHONE).go("/identity/people")
+    page.get_by_role("link", name="Загрузить списки").first.click()
+    page.get_by_label(re.compile("Список учеников")).set_input_files(file)
+    born = page.get_by_label("Бездатов Илья, 5А: дата рождения")
+    expect(born).to_be_visible()
+    load = page.get_by_role("button", name="Загрузить", exact=True)
+    expect(load).to_have_count(0)
+    born.fill("2014-05-14")
+    fits(page)
+    page.get_by_role("button", name="Сохранить и проверить").click()
+    expect(page.get_by_text("14 мая 2014")).to_be_visible()
+    expect(load).to_be_visible()
+
+
 def test_columns_are_asked_about_once(visitor, tmp_path):
     """What a school calls its columns is said once; the next list is read without a question."""
     sign = uuid.uuid4().hex[:6]

@@ -93,8 +93,10 @@ struct Roster: Sendable {
     ) throws(FileRefused) {
         self.posts = posts
         self.typed = typed
-        do throws(FileRefused) { try read(file, as: kinds, names) } catch {
-            let kind: TableKind = names.callsColumns(of: RosterKind.classList)
+        let kind: TableKind = names.callsColumns(of: RosterKind.classList)
+        // Names beside classes make no list of classes, however long their title is.
+        let namesPupils: Bool = kinds.contains(.pupils) && FileColumns(of: file, as: kind)?.missing.isEmpty == true
+        do throws(FileRefused) { try read(file, as: kinds.filter { $0 != .classes || !namesPupils }, names) } catch {
             guard kinds.contains(.pupils), !error.isTooLarge, let table = try? Table(file, as: [kind]) else {
                 throw error
             }

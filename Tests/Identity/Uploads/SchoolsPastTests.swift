@@ -86,6 +86,12 @@ import Testing
         }
     }
 
+    @Test("Names beside classes are a list of pupils", arguments: ["ФИО", "Фамилия, имя обучающегося", "Ученик"])
+    func classList(title: String) throws {
+        let file: TableFile = try TableFile(text: "\(title);Класс\nПробин Ян;5А\n", name: "list.csv")
+        #expect(try Roster(file, as: ListUpload.kinds).isClassList)
+    }
+
     @Test("A pupil who has changed classes gets the day of admission for his first class")
     func moved() async throws {
         try await story { browser, place in
