@@ -62,4 +62,32 @@ import Web
             #expect(try await director.post("\(home)/\(UUID.v7().text)", passed).status == .notFound)
         }
     }
+
+    @Test("MV-9: a debt of any year is shown and can be settled, unless its grade was repeated") func longAgo()
+        async throws
+    {
+        try await school.story { [school] client in
+            let list: String = """
+                pupil_number,year,grade,part,subject,value
+                P1,2023,4,year,Музыка,2
+                P1,2024,5,year,Музыка,4
+                P2,2023,5,year,Музыка,2
+                P2,2024,5,year,Музыка,3
+                """
+            _ = try await school.database.transaction { [school] tx in
+                try ImportResults(table: NamedRows(text: list))
+                    .run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
+            }
+            let home: String = "/journal/schools/\(school.school.text)/debts"
+            let director = try await school.reader(school.director, client)
+            let page: String = try await director.get(home).body
+            #expect(page.contains("Белова") && !page.contains("Агапов"))
+            let id: UUID = try await school.database.rows("select id from result where grade = 4", as: UUID.self)[0]
+            let passed: [String: String] = ["day-1": "2026-11-16", "value-1": "3"]
+            #expect(try await director.post("\(home)/\(id.text)", passed).status == .seeOther)
+            let values: [String] = try await school.database.rows(
+                "select value from result where grade = 4", as: String.self)
+            #expect(values == ["3"])
+        }
+    }
 }

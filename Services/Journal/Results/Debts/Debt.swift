@@ -53,7 +53,8 @@ struct Debt: Sendable, Equatable {
 
     /// Returns the pupils' debts, open or made up for, of this school year and the last.
     ///
-    /// A debt of the year before is included until `afterwards` days after its deadline.
+    /// A debt of the year before is included until `afterwards` days after its deadline, and one of any year for as
+    /// long as a change of year counts it: until it is passed or its grade is repeated.
     static func of(_ people: [UUID], _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction) throws -> [Debt] {
         var attempts: [UUID: [Int: Attempt]] = [:]
         for (result, number, day, value) in try transaction.rows(
@@ -68,13 +69,19 @@ struct Debt: Sendable, Equatable {
             select r.id, r.person_id, r.grade, r.year, r.subject, r.value, r.set_on, t.since_on, t.ill_days, array(
                 select distinct a.lesson_day from attendance a
                 where a.person_id = r.person_id and a.lesson_day >= make_date(r.year, 9, 1) and a.state <> 'present'
-                    and a.reason = 'illness' order by 1) as illness
+                    and a.reason = 'illness' order by 1) as illness,
+                r.value in \(failingList) and not exists (
+                    select from result later
+                    where later.person_id = r.person_id and not later.ended
+                        and (later.year > r.year and later.grade <= r.grade
+                            or (later.school_id, later.year, later.subject) = (r.school_id, r.year, r.subject)
+                                and later.part = 'final' and later.value not in \(failingList))) as is_owed
             from result r left join lateral (select since_on, ill_days from debt_term where result_id = r.id offset 0) t on true
-            where r.person_id = any(\(people)) and r.part = 'year' and r.year >= \(lastYear - 1) and not r.ended
+            where r.person_id = any(\(people)) and r.part = 'year' and not r.ended
                 and r.subject <> \(Behaviour.subject) and (r.value in \(failingList) or r.id = any(\(Array(attempts.keys))))
             order by r.year, r.subject, r.id
             """
-        ) { row -> Debt in
+        ) { row -> Debt? in
             let id: UUID = try row["id"]
             let grade: Int = try row["grade"]
             let year: Int = try row["year"]
@@ -86,9 +93,11 @@ struct Debt: Sendable, Equatable {
             let term = try DebtTerm(
                 typedSince: row["since_on"], typedIllDays: row["ill_days"], usualSince: min(setOn, last),
                 illness: row["illness", as: [Day].self])
+            let isRecent: Bool = year >= lastYear || year == lastYear - 1 && today <= term.lastDay + afterwards
+            guard try row["is_owed", as: Bool.self] || isRecent else { return nil }
             return try Debt(
                 id: id, personID: row["person_id"], grade: grade, year: year, subject: row["subject"], value: row["value"], term: term,
                 attempts: attempts[id] ?? [:])
-        }.filter { $0.year >= lastYear || today <= $0.term.lastDay + afterwards }
+        }.compactMap(\.self)
     }
 }
