@@ -142,6 +142,22 @@ import Web
         #expect(try await prepared(for: school.masha, turning) == ["8В 2026-09-01"])
     }
 
+    @Test("TI-1: a file for the new year is compared with that year's week, not with last year's") func file()
+        async throws
+    {
+        let turning = TurningSchool()
+        let school: School = turning.school
+        try await turning.open()
+        try await schedule(turning, version: 1)
+        let asLastYear = ReplaceLines.NewLine(
+            group: turning.eighth, weekday: 2, number: 2, subject: "Биология", rooms: [], teachers: [school.stranger])
+        let file = ReplaceLines(school: school.school, homes: [:], newLines: [asLastYear], from: Self.first)
+        let first = try await school.database.transaction { try file.run(at: Self.first - 1, in: $0) }
+        #expect(first.added.count == 1 && first.ended.isEmpty && first.kept.isEmpty && first.outgoing.count == 3)
+        let again = try await school.database.transaction { try file.run(at: Self.first - 1, in: $0) }
+        #expect(again.kept.count == 1 && again.added.isEmpty && again.ended.isEmpty && again.outgoing.isEmpty)
+    }
+
     @Test("LS-12: a kept week's clash is named, and mended by exchanging two lessons of one class") func clash()
         async throws
     {

@@ -25,10 +25,13 @@ struct ReplaceLines {
         var kept: [TimetableLine] = []
         /// Lines that end, each with the first day without them.
         var ended: [(line: TimetableLine, from: Day)] = []
+        /// Last year's lines, which a scheduled change of year ends by then anyway; they are no news to the reader.
+        var outgoing: [(line: TimetableLine, from: Day)] = []
         var added: [(newLine: NewLine, from: Day)] = []
 
         static func == (one: Difference, other: Difference) -> Bool {
             one.kept == other.kept && one.ended.elementsEqual(other.ended) { $0 == $1 }
+                && one.outgoing.elementsEqual(other.outgoing) { $0 == $1 }
                 && one.added.elementsEqual(other.added) { $0 == $1 }
         }
     }
@@ -46,7 +49,9 @@ struct ReplaceLines {
 
     func difference(at today: Day, in transaction: borrowing Transaction) throws -> Difference {
         let begin = try SchoolCalendar.of(school: school, in: transaction).firstDay(ofYearWith: today)
-        let known = try TimetableSnapshot.of(school: school, in: transaction).storedLines
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: transaction)
+        let known: [TimetableLine] = snapshot.storedLines
+        let lastDays: [UUID: Day] = snapshot.lines.reduce(into: [:]) { $0[$1.id] = $1.until }
         let all = Dictionary(
             try transaction.rows(
                 "select id, class_ids from study_group where school_id = \(school) and kind <> 'wholeClass'", as: UUID.self, [UUID].self),
@@ -66,6 +71,10 @@ struct ReplaceLines {
             guard homes.contains(where: listed.contains) else { continue }
             let first = start(line.group)
             guard line.until.map({ $0 >= first }) ?? true else { continue }
+            if let last = lastDays[line.id], last < first {
+                difference.outgoing.append((line, first))
+                continue
+            }
             // The lesson goes on as it is; it is no new one.
             if line.until == nil, line.from.map({ $0 <= first }) ?? true, let place = open.firstIndex(where: { $0.isSame(as: line) }) {
                 open.remove(at: place)
@@ -86,7 +95,7 @@ struct ReplaceLines {
     func run(at today: Day, in transaction: borrowing Transaction) throws -> Difference {
         try TimetableLine.lock(school: school, in: transaction)
         let difference = try difference(at: today, in: transaction)
-        let ended = difference.ended
+        let ended = difference.ended + difference.outgoing
         // What had not begun by then never was.
         try transaction.execute(
             """
