@@ -36,7 +36,7 @@ struct NewYearPage: Page {
     let unplaced: String?
     /// Names last year's teachers who have no gradebook; nil for none.
     let idle: String?
-    /// The classes without a timetable; nil when all have one.
+    /// The classes without a timetable, or with only a part of one; nil when all have one.
     let withoutWeek: String?
     /// A sentence for each class that is offered the week of another.
     let borrowed: [String]
@@ -79,7 +79,7 @@ extension NewYearPage {
             \.pupils)
         unplaced = lacking.isEmpty || open > 0 ? nil : visit.tr("Pupils without a subgroup: %@.", Set(lacking).count)
         idle = proposal.flatMap { Self.idle($0, books, visit) }
-        withoutWeek = bare.isEmpty ? nil : visit.tr("No timetable yet: %@.", bare.map(\.record.name.compact).joined(separator: ", "))
+        withoutWeek = bare.isEmpty ? nil : Self.unready(bare, visit)
         borrowed = bare.compactMap { one in
             one.lender.map {
                 visit.tr(
@@ -101,6 +101,17 @@ extension NewYearPage {
         timetableFile = Routes.address("/journal/schools/{school}/timetable-files", school)
         timetableLines = Routes.address("/journal/schools/{school}/timetable-lines", school)
         clubs = ClubsOfNewYear.address(school)
+    }
+
+    /// Returns the sentences that name the classes without lessons, and those with too few.
+    private static func unready(_ bare: [NewYearProposal.NewClass], _ visit: Visit) -> String {
+        let empty: [String] = bare.filter(\.newWeek.isEmpty).map(\.record.name.compact)
+        let short: [String] = bare.filter { !$0.newWeek.isEmpty }.map(\.record.name.compact)
+        let sentences: [String?] = [
+            empty.isEmpty ? nil : visit.tr("No timetable yet: %@.", empty.joined(separator: ", ")),
+            short.isEmpty ? nil : visit.tr("Under half of last year's lessons: %@.", short.joined(separator: ", ")),
+        ]
+        return sentences.compactMap(\.self).joined(separator: " ")
     }
 
     /// Returns the sentence that names last year's teachers who have no gradebook in the new year.
