@@ -5,6 +5,9 @@ import time
 from school import Demo
 from waiting import settled
 
+#: The charges for this September's services, which come at any moment of its first morning.
+SEPTEMBER = ("select charge_id from ledger.service_due"
+             " where period = to_char(current_date, 'YYYY-09') and charge_id is not null")
 #: Each gives a key and what is known of it.
 QUESTIONS = {
     "places": "select p.person_id, c.grade || c.letter from identity.pupil p join identity.class c on c.id = p.class_id where not p.ended",
@@ -13,7 +16,8 @@ QUESTIONS = {
     "accounts": "select person_id, account_number from identity.pupil",
     "roles": "select person_id, string_agg(role || ' ' || coalesce(class_id::text, ''), ',' order by role, class_id)"
              " from journal.directory_role group by 1",
-    "balances": "select a.person_id, coalesce(sum(e.amount), 0) from ledger.account a left join ledger.entry e on e.account_id = a.id"
+    "balances": "select a.person_id, coalesce(sum(e.amount), 0) from ledger.account a"
+                f" left join ledger.leg e on e.account_id = a.id and e.movement_id not in ({SEPTEMBER})"
                 " where a.kind = 'meals' group by 1",
     "cards": "select person_id, string_agg(number || ' ' || status, ',' order by number) from access.card"
              " where status <> 'ended' group by 1",
@@ -22,7 +26,7 @@ QUESTIONS = {
                 " join access.card c on c.id = u.card_id where not e.is_removed group by 1",
     "loans": "select person_id, count(*) from access.library_loan where returned_on is null group by 1",
     "totals": "select 'marks', count(*) from journal.mark union all select 'results', count(*) from journal.result"
-              " union all select 'movements', count(*) from ledger.movement",
+              f" union all select 'movements', count(*) from ledger.movement where id not in ({SEPTEMBER})",
     "led": "select c.grade || c.letter, string_agg(distinct r.person_id::text, ',') from identity.role_held r"
            " join identity.class c on c.id = r.class_id where r.role = 'classTeacher' and not r.ended group by 1",
     "clubs": "select m.person_id, string_agg(g.title, ',' order by g.title) from journal.study_group_member m"
@@ -97,16 +101,3 @@ def expect_kept(after: Census, before: Census) -> None:
     notices = int(after["notices"]["other"]) - int(before["notices"]["other"])
     expect(notices < 20, f"the families' feeds got {notices} notices besides the news of the new year")
     expect(int(after["notices"]["newYear"]) <= 3, "that news is one notice each for class, meals and services at most")
-
-
-def with_services(demo: Demo, before: Census) -> Census:
-    """Returns a reading as it would be after today's charges for September's services."""
-    charges = demo.ask(
-        "select a.person_id, d.amount from ledger.service_due d join ledger.charge c on c.id = d.charge_id"
-        " join ledger.account a on a.id = d.account_id"
-        f" where d.state = 'paid' and d.period = '{demo.today:%Y-%m}'")
-    balances = dict(before["balances"])
-    for person, amount in charges:
-        balances[person] = str(int(balances[person]) - int(amount))
-    movements = str(int(before["totals"]["movements"]) + len(charges))
-    return before | {"balances": balances, "totals": before["totals"] | {"movements": movements}}

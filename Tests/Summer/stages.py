@@ -364,10 +364,8 @@ def eve() -> None:
 def expect_first_morning(before: census.Census, places: dict[str, str]) -> None:
     """Nobody has pressed anything since August."""
     followed("applied")
-    awaited("September's services are charged", lambda: demo.ask(
-        f"select 1 from ledger.service_due where period = '{demo.today:%Y-%m}' limit 1"), 400)
     now = census.take(demo)
-    census.expect_changed(now, census.with_services(demo, before), places)
+    census.expect_changed(now, before, places)
     first_morning.expect_lessons(demo, places)
     first_morning.expect_gradebooks(demo)
     first_morning.expect_teachers_brought(now, before)
@@ -435,6 +433,9 @@ def september() -> None:
         expect(subprocess.run([ROOT / "deploy" / "day"]).returncode == 0, "the day is played, with nothing lost or done twice")
         note(isPlayed=True)
     expect_free_meals_unpaid()
+    months = demo.ask("select d.period from ledger.service_due d join ledger.paid_service s on s.id = d.service_id"
+                      " where s.rhythm = 'month' and s.contract_id is null order by 1")
+    expect(months == [[f"{YEAR + 1}-05"], [f"{YEAR + 1}-09"]], "the monthly service goes on in September", months)
     now = census.take(demo)
     expect_same(now["places"], after["places"], "everybody is still in his new class")
     expect({known[number] for number in newcomers} <= set(now["admitted"]) & set(now["loans"]), "first-graders have cards and textbooks")
