@@ -71,8 +71,8 @@ struct SchoolExport: Sendable {
                 left join class k on k.id = coalesce(
                     u.class_id, (select class_id from past_class where person_id = c.id order by until_on desc limit 1))
                 join guardianship g on g.child_id = c.id join person p on p.id = g.guardian_id
-            where u.school_id = \(school) and u.ended = \(ofLeavers) and not c.ended and not g.ended and not p.ended
-                and (u.ended or u.class_id is not null) and g.source <> 'family'
+            where u.school_id = \(school) and u.ended = \(ofLeavers) and not g.ended and not p.ended
+                and (u.ended or (u.class_id is not null and not c.ended)) and g.source <> 'family'
                 and coalesce(g.until_on >= \(visit.today), true)
             order by k.grade, k.letter, \(SQL.nameOrder(of: "c")), c.id,
                 g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id

@@ -111,9 +111,8 @@ import Testing
 
             try await school.database.execute(
                 """
-                with gone as (
-                    update pupil set ended = true where person_id in (select id from person where surname = 'Лосев')
-                    returning person_id)
+                with child as (update person set ended = true, ended_by = 'page' where surname = 'Лосев' returning id),
+                    gone as (update pupil set ended = true where person_id in (table child) returning person_id)
                 insert into contract (id, child_id, guardian_id, signed_on, entered_by, entered_at)
                 select gen_random_uuid(), g.child_id, g.guardian_id, '2026-09-02', g.guardian_id, now()
                 from gone join guardianship g on g.child_id = gone.person_id
