@@ -167,7 +167,7 @@ public struct ListDoor: Sendable {
         let inputs = ListInputs(self)
         var endpoint = ImportEndpoint(path, parameter: "list", permission, file: inputs.file)
         endpoint.query = inputs.about
-        endpoint.uploadInputs = inputs
+        endpoint.uploadInputs = reading.unpacking == nil ? inputs : inputs.and(SchoolInZip.input)
         return endpoint
     }
 

@@ -18,7 +18,9 @@ struct ListImporter: TableImporter {
 
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ImportListPage {
         let form = try await FormRenderer(for: visit, errors: errors)
-        return try ImportListPage(visit, door, try await choices(visit), form)
+        var page: ImportListPage = try ImportListPage(visit, door, try await choices(visit), form)
+        page.zipSchool = try await SchoolInZip.field(beside: ListInputs(door).file, visit, errors: errors)
+        return page
     }
 
     func receive(_ visit: Visit) async throws -> ReceivedFile {
@@ -27,10 +29,18 @@ struct ListImporter: TableImporter {
         let offered = try await choices(visit).map(\.value)
         let chosen = inputs.about?.checked(.tr("Choose one.")) { value, _ in offered.contains(value) }
         var errors = FieldErrors()
-        let about = chosen.flatMap { reader.read(door.about?.unchosen == nil ? $0 : $0.or(""), noting: &errors) } ?? ""
+        var about = chosen.flatMap { reader.read(door.about?.unchosen == nil ? $0 : $0.or(""), noting: &errors) } ?? ""
         let sent = try reader.read(inputs.file, besides: errors)
         let question = try await question(visit)
-        let file = try await read(sent.content, sent.name, question)
+        let file: TableFile
+        if door.reading.unpacking == nil {
+            file = try await read(sent.content, sent.name, about: about, question)
+        } else {
+            if door.about == nil { about = SchoolInZip.about(in: reader) }
+            file = try await SchoolInZip.asking(of: sent, about: about, visit) {
+                try await read(sent.content, sent.name, about: about, question)
+            }
+        }
         var table: Table?
         do throws(FileRefused) { table = try Table(file, as: [question.names.callsColumns(of: door.kind)]) } catch {
             guard question.isWorthAsking(about: file) else { throw error }
@@ -44,7 +54,7 @@ struct ListImporter: TableImporter {
     }
 
     func columns(of list: ImportedList, _ visit: Visit) async throws -> ColumnChoice {
-        let file = try await converted(list.content, list.fileName)
+        let file = try await converted(list.content, list.fileName, about: list.about)
         return ColumnChoice(try await question(visit), about: file, section: try door.home(of: visit).section)
     }
 
@@ -119,8 +129,10 @@ struct ListImporter: TableImporter {
         return about.isTranslated ? choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) } : choices
     }
 
-    private func converted(_ content: Data, _ name: String) async throws -> TableFile {
-        if let unpacking = door.reading.unpacking, let roster = try await OneRoster.read(content, name: name) {
+    private func converted(_ content: Data, _ name: String, about: String) async throws -> TableFile {
+        if let unpacking = door.reading.unpacking,
+            let roster = try await OneRoster.read(content, name: name, school: SchoolInZip.id(in: about))
+        {
             return try unpacking(roster)
         }
         let file = try await TableFile.read(content, name: name)
@@ -128,8 +140,10 @@ struct ListImporter: TableImporter {
     }
 
     /// Reads a file, and adds a header where its program writes none.
-    private func read(_ content: Data, _ name: String, _ question: ColumnQuestion) async throws -> TableFile {
-        let file = try await converted(content, name)
+    private func read(
+        _ content: Data, _ name: String, about: String, _ question: ColumnQuestion
+    ) async throws -> TableFile {
+        let file = try await converted(content, name, about: about)
         let isKnown = { (try? Table(file, as: [question.names.callsColumns(of: door.kind)])) != nil }
         guard !door.reading.titles.isEmpty, !isKnown(), !question.isWorthAsking(about: file) else { return file }
         return try file.titled(door.reading.titles)
@@ -137,7 +151,7 @@ struct ListImporter: TableImporter {
 
     private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table {
         let question = try await question(visit)
-        let file = try await read(list.content, list.fileName, question)
+        let file = try await read(list.content, list.fileName, about: list.about, question)
         return try Table(file, as: [question.names.callsColumns(of: door.kind)])
     }
 

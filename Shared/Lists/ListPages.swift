@@ -20,6 +20,8 @@ struct ImportListPage: Page {
     /// Whether a file is sent as soon as it is chosen.
     let isSentAtOnce: Bool
     let file: Field
+    /// The question which school of a ZIP is the reader's.
+    var zipSchool: Field?
     let example: String?
 
     init(_ visit: Visit, _ door: ListDoor, _ choices: [ListDoor.Choice], _ form: FormRenderer) throws {

@@ -47,6 +47,37 @@ import Testing
         #expect(zip.account.lines.joined().contains("has no manifest.csv"))
     }
 
+    @Test("EX-5: of several schools the chosen one is read, and a teacher of the other is only a parent there")
+    func district() async throws {
+        let files: [String: String] = [
+            "orgs.csv": "sourcedId,name,type\nA,Первая,school\nB,Вторая,school\n",
+            "classes.csv": "sourcedId,title,schoolSourcedId\nc1,7Б,A\nc2,7Б,B\n",
+            "users.csv": """
+            sourcedId,givenName,familyName,agentSourcedIds
+            p1,Ян,Лосев,
+            p2,Лев,Зуев,a2
+            a1,Ия,Лосева,p1
+            a2,Ада,Зуева,
+            """,
+            "roles.csv": """
+            sourcedId,userSourcedId,role,orgSourcedId
+            r1,p1,student,A
+            r2,p2,student,B
+            r3,a1,teacher,B
+            r4,a1,parent,B
+            r5,a2,parent,B
+            """,
+            "enrollments.csv": "sourcedId,classSourcedId,userSourcedId,role\ne1,c1,p1,student\ne2,c2,a1,teacher\n",
+        ]
+        let content: Data = try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) })
+        let schools: [String] = try await OneRoster.schools(in: content).map(\.id)
+        #expect(schools == ["A", "B"])
+        let zip: OneRoster = try #require(try await OneRoster.read(content, name: "district.zip", school: "A"))
+        let kept: [[String]] = [OneRosterFile.users, .roles, .classes, .enrollments].map { zip.rows($0).map(\.id) }
+        #expect(kept == [["p1", "a1"], ["r1", "r4"], ["c1"], ["e1"]])
+        #expect(zip.account.lines.joined().contains("only «Первая» is read. People left out: 2."))
+    }
+
     @Test(
         "EX-5: an endDate is the first day after, except in the ZIPs that Zvonok 0.5 wrote",
         arguments: [

@@ -35,6 +35,8 @@ struct Roster: Sendable {
     private(set) var hasDoubts = false
     /// Whether it is a ZIP of OneRoster, whose groups Journal takes.
     private(set) var isOneRoster = false
+    /// The pupils for whom a ZIP of OneRoster gives no class or no birth date.
+    private(set) var gaps: [OneRosterPeople.Gap] = []
     /// The roles that the school has chosen for unknown posts, by `RoleTitle.key(of:)`.
     private(set) var posts: [String: Role] = [:]
     /// What was typed into the preview for the pupils' rows, by line.
@@ -112,8 +114,10 @@ struct Roster: Sendable {
     }
 
     /// Reads a ZIP of OneRoster for a school that knows some of its people already.
-    init(_ zip: OneRoster, known: KnownPeople, today: Day) throws(FileRefused) {
-        let people = OneRosterPeople(zip, known: known, today: today)
+    init(_ zip: OneRoster, known: KnownPeople, today: Day, typed: [Int: TypedCells] = [:]) throws(FileRefused) {
+        let people = OneRosterPeople(zip, known: known, today: today, typed: typed)
+        self.typed = typed
+        gaps = people.gaps
         (pupils, guardians, staff, bad) = (people.pupils, people.guardians, people.staff, people.bad)
         tables = [try people.table()]
         isOneRoster = true

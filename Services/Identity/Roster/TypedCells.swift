@@ -5,4 +5,6 @@ import Kernel
 struct TypedCells: Codable, Equatable, Sendable {
     var birthDate: Day?
     var gender: Gender?
+    /// Asked only for a ZIP of OneRoster, which need not name one.
+    var className: ClassName?
 }

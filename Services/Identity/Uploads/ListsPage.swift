@@ -25,6 +25,8 @@ struct ListsPage: Page {
     let school: String
     let action: String
     let file: Field
+    /// The question which school of a ZIP is the reader's.
+    var zipSchool: Field?
     let examples: [Example]
     let steps: [Step]
     /// The page of newcomers, where the list is of those who come with the change of year.
@@ -190,7 +192,7 @@ struct ListPage: Page {
     let mayTake: Bool
     /// The question about posts that no role is known for; only for a reader who gives roles.
     let posts: UnknownPosts.Question?
-    /// The question about birth dates and sexes that the pupils' rows lack.
+    /// The question about classes, birth dates and sexes that the pupils' rows lack.
     var missing: MissingCells.Question?
     /// Whether the reader's menu may be from before the school had classes.
     let hasOldMenu: Bool

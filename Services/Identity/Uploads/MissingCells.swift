@@ -5,11 +5,14 @@ import Postgres
 import Tables
 import Web
 
-/// The pupils' rows that lack a birth date or a sex. The preview asks for them, and the answers stay with the upload.
+/// The pupils' rows that lack a birth date, a sex or, in a ZIP of OneRoster, a class.
+///
+/// The preview asks for them, and the answers stay with the upload.
 struct MissingCells: Sendable {
     struct Fields: Inputs {
         let birthDate: Input<Day?> = Input.day("born-{row}", .tr("Born")).optional
         let gender: Input<Gender?> = Input<Gender>.choice("gender-{row}", .tr("Gender"), of: [.female, .male]).optional
+        let className: Input<ClassName?> = Input.className("class-{row}", .tr("Class")).optional
     }
 
     /// The preview's form.
@@ -27,9 +30,13 @@ struct MissingCells: Sendable {
         let label: String
         let lacksBirthDate: Bool
         let lacksGender: Bool
+        var lacksClass: Bool = false
         let typed: TypedCells
 
-        var isOpen: Bool { lacksBirthDate && typed.birthDate == nil || lacksGender && typed.gender == nil }
+        var isOpen: Bool {
+            if lacksClass, typed.className == nil { return true }
+            return lacksBirthDate && typed.birthDate == nil || lacksGender && typed.gender == nil
+        }
     }
 
     static let fields: Fields = Fields()
@@ -40,6 +47,11 @@ struct MissingCells: Sendable {
 
     /// - Parameter bad: the lines that the preview refuses.
     init(in roster: Roster, refusing bad: [BadLine]) {
+        rows = roster.gaps.map { gap in
+            Row(
+                line: gap.line, label: String(gap.name.prefix(150)), lacksBirthDate: gap.lacksBirthDate,
+                lacksGender: false, lacksClass: gap.lacksClass, typed: roster.typed[gap.line] ?? TypedCells())
+        }
         guard let table = roster.tables.first, let kind = RosterKind(rawValue: table.kind.name),
             [.pupils, .families, .guardians].contains(kind), table.places["class"] != nil
         else { return }
@@ -85,6 +97,10 @@ struct MissingCells: Sendable {
         let genders: [(value: Gender?, title: String)] = [(.female, visit.tr("fem.")), (.male, visit.tr("masc."))]
         var fields: [Field] = []
         for row in asked {
+            if row.lacksClass {
+                let label: String = visit.tr("%@: class", row.label)
+                fields.append(form.field(Self.fields.className.row(row.line), row.typed.className, label: label))
+            }
             if row.lacksBirthDate {
                 let label: String = visit.tr("%@: birth date", row.label)
                 fields.append(form.field(Self.fields.birthDate.row(row.line), row.typed.birthDate, label: label))
@@ -106,7 +122,7 @@ struct MissingCells: Sendable {
     static func isAnswered(by reader: FormReader) -> Bool { !namedRows(in: reader).isEmpty }
 
     private static func namedRows(in reader: FormReader) -> Set<String> {
-        Set(reader.rows(of: fields.birthDate) + reader.rows(of: fields.gender))
+        Set(reader.rows(of: fields.birthDate) + reader.rows(of: fields.gender) + reader.rows(of: fields.className))
     }
 
     /// Stores the form's fields for the rows of a list. An emptied field takes its answer back.
@@ -127,6 +143,8 @@ struct MissingCells: Sendable {
             var cells: TypedCells = all[line] ?? TypedCells()
             if reader.has(birthDate), let day = reader.read(birthDate, noting: &errors) { cells.birthDate = day }
             if reader.has(gender), let chosen = reader.read(gender, noting: &errors) { cells.gender = chosen }
+            let className: Input<ClassName?> = fields.className.row(line)
+            if reader.has(className), let name = reader.read(className, noting: &errors) { cells.className = name }
             if let day = cells.birthDate, !PupilLine.isBirthDate(day, today: visit.today) {
                 errors[birthDate] = visit.tr(PupilLine.noBirthDate)
             }

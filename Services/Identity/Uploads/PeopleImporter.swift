@@ -20,20 +20,28 @@ struct PeopleImporter: TableImporter {
         let path = "/identity/schools/{school}/lists"
         var endpoint = ImportEndpoint(path, parameter: "upload", .managePeople, file: UploadInputs.file)
         endpoint.query = UploadInputs.ofNewcomers
+        endpoint.uploadInputs = UploadInputs.file.and(SchoolInZip.input)
         endpoint.loadInputs = UploadInputs.loading
         endpoint.adoption = { ListUpload.adoption(of: $0, at: path, $1) }
         return endpoint
     }
 
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ListsPage {
-        ListsPage(visit, school: try await school(visit), errors: errors)
+        var page: ListsPage = ListsPage(visit, school: try await school(visit), errors: errors)
+        page.zipSchool = try await SchoolInZip.field(beside: UploadInputs.file, visit, errors: errors)
+        return page
     }
 
     func receive(_ visit: Visit) async throws -> ReceivedFile {
-        let sent = try await visit.formReader().read(UploadInputs.file)
-        if let zip = try await OneRoster.read(sent.content, name: sent.name) {
+        let reader: FormReader = try await visit.formReader()
+        let sent = try reader.read(UploadInputs.file)
+        let chosen: String = SchoolInZip.about(in: reader)
+        let zip: OneRoster? = try await SchoolInZip.asking(of: sent, about: chosen, visit) {
+            try await OneRoster.read(sent.content, name: sent.name, school: SchoolInZip.id(in: chosen))
+        }
+        if let zip {
             guard !zip.rows(.users).isEmpty else { throw FileRefused.noRows }
-            return ReceivedFile(sent)
+            return ReceivedFile(sent, about: chosen)
         }
         let names = try await columnNames(visit)
         let file = try await TableFile.read(sent.content, name: sent.name)
@@ -128,7 +136,7 @@ struct PeopleImporter: TableImporter {
         return .seeOther(endpoint.address(of: upload.id, at: school))
     }
 
-    /// Stores the birth dates and sexes that were typed for an upload, and leads back to its preview.
+    /// Stores the classes, birth dates and sexes that were typed for an upload, and leads back to its preview.
     func complete(_ visit: Visit) async throws -> Answer {
         let upload: ListUpload = try await upload(namedBy: visit)
         let reader: FormReader = try await visit.formReader()
@@ -186,15 +194,16 @@ struct PeopleImporter: TableImporter {
 
     /// Parses an upload, using the school's column choices or, for OneRoster, its stored people.
     private func roster(_ upload: ListUpload, _ visit: Visit) async throws -> Roster {
-        if let zip = try await OneRoster.read(upload.content, name: upload.fileName) {
+        let typed: [Int: TypedCells] = try await database.read { try MissingCells.typed(for: upload.id, in: $0) }
+        let chosen: String = SchoolInZip.id(in: upload.about)
+        if let zip = try await OneRoster.read(upload.content, name: upload.fileName, school: chosen) {
             let school = try visit.uuid("school")
             let known = try await database.read { try KnownPeople(of: school, in: $0) }
-            return try Roster(zip, known: known, today: visit.today)
+            return try Roster(zip, known: known, today: visit.today, typed: typed)
         }
         let file = try await TableFile.read(upload.content, name: upload.fileName)
         let school: UUID = try visit.uuid("school")
         let posts: [String: Role] = try await database.read { try UnknownPosts.chosen(at: school, in: $0) }
-        let typed: [Int: TypedCells] = try await database.read { try MissingCells.typed(for: upload.id, in: $0) }
         return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit), posts: posts, typed: typed)
     }
 

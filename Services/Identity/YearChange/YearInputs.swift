@@ -80,7 +80,7 @@ struct YearPaperInputs: Inputs {
 
 extension Input<ClassName> {
     /// A class that may not be open yet.
-    fileprivate static func className(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
+    static func className(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
         Input<String>.line(name, label, maximumLength: 40, hint: hint)
             .converted(.tr(EntryRefused.gradeUnknown.text), read: { ClassName($0) }, written: { $0.compact })
             .checked(.tr(EntryRefused.gradeUnknown.text)) { name, _ in (1...12).contains(name.grade) }

@@ -44,7 +44,7 @@ public struct OneRoster: Sendable {
     /// The rows of a file but those that are to be deleted; none where it is absent or is not read.
     public func rows(_ file: OneRosterFile) -> [Row] { files[file] ?? [] }
 
-    /// Returns a file's row by its `sourcedId`; nil for a row that is to be deleted, as all other references resolve.
+    /// Returns a file's row by its `sourcedId`; nil for a row that is to be deleted, or is another school's.
     public func row(_ id: String, of file: OneRosterFile) -> Row? { byID[file]?[id] }
 
     /// The number in the school's lists under which a user is entered: his `identifier`, else his `sourcedId`.
@@ -66,12 +66,36 @@ public struct OneRoster: Sendable {
     ///
     /// - Returns: nil for a file that is no ZIP of OneRoster.
     /// - Throws: ``FileRefused``.
-    public static func read(_ data: Data, name: String) async throws -> OneRoster? {
-        try await BackgroundThread.run { try OneRoster(data, name: name) }
+    public static func read(_ data: Data, name: String, school: String = "") async throws -> OneRoster? {
+        try await BackgroundThread.run { try OneRoster(data, name: name, school: school) }
+    }
+
+    /// Returns the rows of `orgs.csv` that have pupils or classes; none for a file that is no ZIP of OneRoster.
+    ///
+    /// - Throws: ``FileRefused``.
+    public static func schools(in data: Data) async throws -> [Row] {
+        try await BackgroundThread.run { try OneRoster(whole: data, name: "")?.schools ?? [] }
     }
 
     /// Nil for a file that is no ZIP of OneRoster.
-    public init?(_ data: Data, name: String) throws(FileRefused) {
+    ///
+    /// A ZIP of several schools is refused unless `school` is the `sourcedId` of one of them: a district's export would
+    /// put all their pupils into one.
+    public init?(_ data: Data, name: String, school: String = "") throws(FileRefused) {
+        guard var zip: OneRoster = try OneRoster(whole: data, name: name) else { return nil }
+        let schools: [Row] = zip.schools
+        if schools.count > 1 {
+            guard let chosen: Row = schools.first(where: { $0.id == school }) else {
+                let titles: String = CellAccount.excerpt(schools.map { $0["name"] }, separator: ", ")
+                throw FileRefused(
+                    Sentence("The ZIP has several schools: %@. Export one school and bring that.", titles))
+            }
+            zip.narrow(to: chosen)
+        }
+        self = zip
+    }
+
+    private init?(whole data: Data, name: String) throws(FileRefused) {
         guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data, within: .oneRoster) else { return nil }
         let names = archive.names.filter { !$0.hasPrefix("__MACOSX/") }
         func paths(of file: String) -> [String] { names.filter { $0.split(separator: "/").last?.lowercased() == file } }
@@ -111,7 +135,6 @@ public struct OneRoster: Sendable {
             try Self.checkReferences(rows, of: file, known, &budget)
             keep(rows, of: file)
         }
-        try checkOneSchool()
         for other in names where !used.contains(other.lowercased()) { skip(file: other) }
         var seen: Set<String> = []
         repeated = Set(rows(.users).map { $0["identifier"] }.filter { !seen.insert($0).inserted })
@@ -144,8 +167,12 @@ public struct OneRoster: Sendable {
                 kept.append(row)
             }
         }
-        files[file] = kept
-        byID[file] = Dictionary(kept.map { ($0.id, $0) }) { first, _ in first }
+        store(kept, of: file)
+    }
+
+    private mutating func store(_ rows: [Row], of file: OneRosterFile) {
+        files[file] = rows
+        byID[file] = Dictionary(rows.map { ($0.id, $0) }) { first, _ in first }
     }
 
     private mutating func skip(file: String) {
@@ -154,15 +181,41 @@ public struct OneRoster: Sendable {
         account.skip(Sentence("File of the ZIP"), cells: [file], why: why)
     }
 
-    /// Refuses a ZIP with several schools: a district's export would put all their pupils into one.
-    private func checkOneSchool() throws(FileRefused) {
+    private var schools: [Row] {
         let pupils = rows(hasRoles ? .roles : .users).filter { $0["role"].lowercased() == "student" }
         let ofPupils = pupils.flatMap { $0.list(hasRoles ? "orgSourcedId" : "orgSourcedIds") }
         let named = Set(ofPupils + rows(.classes).map { $0["schoolSourcedId"] })
-        let schools = rows(.orgs).filter { named.contains($0.id) && ["school", ""].contains($0["type"].lowercased()) }
-        guard schools.count > 1 else { return }
-        let titles = CellAccount.excerpt(schools.map { $0["name"] }, separator: ", ")
-        throw FileRefused(Sentence("The ZIP has several schools: %@. Export one school and bring that.", titles))
+        return rows(.orgs).filter { named.contains($0.id) && ["school", ""].contains($0["type"].lowercased()) }
+    }
+
+    /// Keeps one school's classes, the roles that are held there, and its pupils' parents wherever they are listed.
+    ///
+    /// A parent who teaches at another school stays a parent only.
+    private mutating func narrow(to school: Row) {
+        let roles: [Row] = rows(hasRoles ? .roles : .users)
+        let user: String = hasRoles ? "userSourcedId" : "sourcedId"
+        let place: String = hasRoles ? "orgSourcedId" : "orgSourcedIds"
+        let held: [Row] = roles.filter { $0.list(place).contains(school.id) }
+        let pupils: Set<String> = Set(held.filter { $0["role"].lowercased() == "student" }.map { $0[user] })
+        var agents: Set<String> = []
+        for row in rows(.users) {
+            let named: [String] = row.list("agentSourcedIds")
+            if pupils.contains(row.id) { agents.formUnion(named) }
+            if named.contains(where: pupils.contains) { agents.insert(row.id) }
+        }
+        let kept: [Row] = roles.filter { role in
+            let isParent: Bool = ["parent", "guardian"].contains(role["role"].lowercased())
+            return role.list(place).contains(school.id) || isParent && agents.contains(role[user])
+        }
+        let people: Set<String> = Set(kept.map { $0[user] })
+        let others: Int = rows(.users).count { !people.contains($0.id) }
+        if hasRoles { store(kept, of: .roles) }
+        store(rows(.users).filter { people.contains($0.id) }, of: .users)
+        store(rows(.classes).filter { $0["schoolSourcedId"] == school.id }, of: .classes)
+        let classes: Set<String> = Set(rows(.classes).map(\.id))
+        store(rows(.enrollments).filter { classes.contains($0["classSourcedId"]) }, of: .enrollments)
+        let title: String = CellAccount.excerpt([school["name"]])
+        account.guess(Sentence("Of the ZIP's schools only «%@» is read. People left out: %@.", title, "\(others)"))
     }
 
     private static func missing(_ file: String) -> FileRefused { FileRefused(Sentence("The ZIP of OneRoster has no file %@.", file)) }

@@ -39,6 +39,12 @@ import Testing
         "results.csv": "sourcedId\n",
     ]
 
+    private static let usersOfDistrict: String = """
+        sourcedId,role,orgSourcedIds,givenName,familyName,middleName,grades
+        d1,student,A,Глеб,Районов,Ильич,07
+        d2,student,B,Фома,Районов,Ильич,07
+        """
+
     private static func zip() async throws -> Data { try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) }) }
 
     @Test("EX-6: a class comes from the homeroom, the groups' titles or the grade; only parents get a child; each refusal names its cause")
@@ -144,6 +150,29 @@ import Testing
             let address = try #require(try await curator.post(lists, [:], file: "file", named: "bad.zip", bad).location)
             let refused = try await curator.get(address).body
             #expect(refused.contains("id=\"bad\">3 ") && !refused.contains("/group-lists"))
+
+            // What the standard lets a ZIP leave out is typed into the preview.
+            #expect(refused.contains("name=\"class-2\"") && refused.contains("name=\"born-3\""))
+            let typed: [String: String] = ["class-2": "7 б", "born-2": "2013-05-14"]
+            #expect(try await curator.post(address + "/missing", typed).location == address)
+            #expect(try await curator.post(address).status == .seeOther)
+            func people(_ surname: String) async throws -> [String] {
+                try await school.database.rows(
+                    "select given_name from person where surname = \(surname)", as: String.self)
+            }
+            #expect(try await people("Дубов") == ["Ян"])
+
+            let district: Data = try await ZipWriter.zip([
+                ("orgs.csv", Data("sourcedId,name\nA,Первая\nB,Вторая\n".utf8)),
+                ("demographics.csv", Data("sourcedId,birthDate\nd1,2013-01-02\nd2,2013-03-04\n".utf8)),
+                ("users.csv", Data(Self.usersOfDistrict.utf8)),
+            ])
+            let asked = try await curator.post(lists, [:], file: "file", named: "all.zip", district)
+            #expect(asked.status == .unprocessableContent && asked.body.contains("Вторая (B)"))
+            let sent = try await curator.post(lists, ["zip-school": "B"], file: "file", named: "all.zip", district)
+            let chosen: String = try #require(sent.location)
+            #expect(try await curator.post(chosen).status == .seeOther)
+            #expect(try await people("Районов") == ["Фома"])
         }
     }
 }

@@ -11,6 +11,8 @@ struct OneRosterPeople {
     private let zip: OneRoster
     private let known: KnownPeople
     private let today: Day
+    private let typed: [Int: TypedCells]
+    private(set) var gaps: [Gap] = []
     private(set) var pupils: [Roster.Line<PupilLine>] = []
     private(set) var guardians: [Roster.Line<GuardianLine>] = []
     private(set) var staff: [Roster.Line<StaffLine>] = []
@@ -25,7 +27,16 @@ struct OneRosterPeople {
         let known: KnownPeople.Person?
     }
 
-    init(_ zip: OneRoster, known: KnownPeople, today: Day) {
+    /// What the standard lets a pupil lack and the school needs, so that the preview asks for it.
+    struct Gap: Sendable {
+        let line: Int
+        let name: String
+        let lacksClass: Bool
+        let lacksBirthDate: Bool
+    }
+
+    init(_ zip: OneRoster, known: KnownPeople, today: Day, typed: [Int: TypedCells] = [:]) {
+        self.typed = typed
         (self.zip, self.known, self.today, account) = (zip, known, today, zip.account)
         account.guess(Sentence("Rows are counted in users.csv. Logins and passwords are not taken: people come in by invitations."))
         noteYear()
@@ -76,7 +87,9 @@ struct OneRosterPeople {
     /// Adds or refuses a pupil's line, and returns the pupil's ID if the school already knows the pupil.
     private mutating func take(pupil user: OneRosterUser) -> UUID? {
         let before = identify(user, kind: "pupil")?.known
-        let className = schoolClass(of: user, known: before?.className)
+        let told: ClassName? = schoolClass(of: user, known: before?.className)
+        let answers: TypedCells? = typed[user.row.line]
+        let className: ClassName? = told ?? answers?.className
         rows.append(Sheet.Row(number: user.row.line, cells: cells(user, className: className)))
         guard let named = named(user, kind: "pupil") else { return before?.id }
         if user.isDisabled {
@@ -84,7 +97,13 @@ struct OneRosterPeople {
             account.guess(
                 Sentence("%@ is disabled in the ZIP (enabledUser=false) but has not left, and is a pupil here.", name))
         }
-        let birthDate = user.birthDate.isEmpty ? before?.birthDate : Day(String(user.birthDate.prefix(10)))
+        let lacksBirthDate: Bool = user.birthDate.isEmpty && before?.birthDate == nil
+        if told == nil || lacksBirthDate {
+            gaps.append(
+                Gap(line: user.row.line, name: user.name.full, lacksClass: told == nil, lacksBirthDate: lacksBirthDate))
+        }
+        let birthDate: Day? =
+            user.birthDate.isEmpty ? before?.birthDate ?? answers?.birthDate : Day(String(user.birthDate.prefix(10)))
         if let className, let birthDate, (3..<100).contains(today.year - birthDate.year) {
             pupils.append(line(PupilLine(school: "", className: className, person: named.person, birthDate: birthDate), user))
         } else if className == nil, !user.row["grades"].isEmpty {
