@@ -31,11 +31,7 @@ extension CellAccount {
             if index == joined.count { joined.append([]) }
             joined[index].append(entry)
         }
-        return joined.map { entries in
-            let names: String = Self.list(entries.map { Self.name(of: $0.place) })
-            let plural: Sentence? = entries.count > 1 ? Self.plural(of: entries[0].place, names: names) : nil
-            return Group(place: plural ?? entries[0].place, entries: entries)
-        }
+        return joined.map { Group(place: Self.place(of: $0), entries: $0) }
     }
 
     /// The guesses, of which those that differ only in their row are one. Totals that disagree come first.
@@ -62,6 +58,18 @@ extension CellAccount {
         }
         let totals: [Repeated] = joined.filter { $0.sentence.text == Self.differingTotal }
         return totals + joined.filter { $0.sentence.text != Self.differingTotal }
+    }
+
+    /// Names each place of a group once, and the sheet once where all of its rows are on one.
+    private static func place(of entries: [Entry]) -> Sentence {
+        var seen: Set<Sentence> = []
+        let places: [Sentence] = entries.map(\.place).filter { seen.insert($0).inserted }
+        let first: Sentence = places[0]
+        guard places.count > 1 else { return first }
+        if places.allSatisfy({ $0.values.count == 2 && $0.values.first == first.values.first }) {
+            return Sentence("Sheet «%@», rows %@", first.values[0], list(places.map { $0.values[1] }))
+        }
+        return plural(of: first, names: list(places.map(name(of:)))) ?? first
     }
 
     /// Names several places of one kind; nil for a kind that is never joined.

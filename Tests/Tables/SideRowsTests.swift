@@ -58,6 +58,17 @@ import Testing
         #expect(read.account.groups.map(\.place.description) == ["Rows 2, 6", "Row 3", "Rows 8, 9, 10, 11", "Row 12"])
     }
 
+    @Test("A joined warning names each row once, and their common sheet once") func joinedPlaces() {
+        var account: CellAccount = CellAccount()
+        let entries: [(why: String, sheet: String, row: Int)] = [
+            ("a", "5А", 1), ("a", "5А", 2), ("a", "5А", 2), ("b", "5А", 3), ("b", "5А", 3), ("c", "5А", 4),
+            ("c", "5Б", 4),
+        ]
+        for entry in entries { account.skip(row: entry.row, of: entry.sheet, cells: ["55"], why: Sentence(entry.why)) }
+        let places: [String] = account.groups.map(\.place.description)
+        #expect(places == ["Sheet «5А», rows 1, 2", "Sheet «5А», row 3", "Rows 4 («5А»), 4 («5Б»)"])
+    }
+
     @Test("A total may count the filled cells of a column that it names") func filledCells() throws {
         let kind: TableKind = TableKind(
             "meals", [.init("name", "ФИО", value: .line), .init("category", "категория", "льгота", value: .line)])
