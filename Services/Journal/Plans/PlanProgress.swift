@@ -13,7 +13,7 @@ struct PlanProgress: Sendable, Equatable {
     let planned: Int
     /// The number of lessons recorded up to today.
     let held: Int
-    /// The number of plan lines covered: those of recorded lessons, and those before the first recorded lesson.
+    /// The number of plan lines covered: those of recorded lessons, and those before the gradebook's beginning.
     let topics: Int
     /// The number of plan lines that were due before today and whose lesson is not recorded.
     let behind: Int
@@ -52,7 +52,7 @@ extension PlanProgress {
         func counts(_ lesson: PlanLesson) -> Bool { days?.contains(lesson.day) ?? true }
         let written = year.held(by: book)
         // A gradebook that is begun within the year has its earlier lessons on paper.
-        let begin = written.min()
+        let begin = year.beginning(of: book)
         func isCovered(_ lesson: PlanLesson) -> Bool { written.contains(lesson) || begin.map { lesson < $0 } == true }
         let lines = course.lessonOfLine.values.map { course.lessons[$0] }.filter(counts)
         let left = !year.isDivided(book) && course.lessons.last.map(counts) ?? true ? course.left.joined().count : 0

@@ -25,6 +25,8 @@ struct PlanYear: Sendable {
     private var uses: [Book: PlanUse?] = [:]
     private var own: [Book: [PlanLesson]] = [:]
     private var written: [Book: Set<PlanLesson>] = [:]
+    /// Each gradebook's first lesson with a topic.
+    private var firstTopics: [Book: PlanLesson] = [:]
 
     /// Reads the plans and lessons of the classes' gradebooks.
     ///
@@ -44,15 +46,21 @@ struct PlanYear: Sendable {
         let unplanned = withUnplanned && subject != nil ? classes : []
         var uses: [Book: PlanUse?] = [:]
         var recorded: [Book: Set<PlanLesson>] = [:]
+        var firstTopics: [Book: PlanLesson] = [:]
         // A lesson comes as its day of the year and its number in one integer.
+        func lesson(_ code: Int) -> PlanLesson { PlanLesson(day: first + code / 100, number: code % 100) }
         _ = try tx.records(
             """
             with used as (select * from plan_use where class_id = any(\(classes)) and year = \(first.year) and \(ofSubject))
             select class_id, nullif(group_id, class_id) as group_id, subject, plan_id, joined as numbers, places,
-                (select lines from lesson_plan where id = plan_id) as lines
+                (select lines from lesson_plan where id = plan_id) as lines, null::int as first_topic
             from used
             union all
-            select asked.class_id, held.group_id, asked.subject, null, held.numbers, null, null
+            select asked.class_id, held.group_id, asked.subject, null, held.numbers, null, null,
+                (select (day - \(first)::date) * 100 + number from lesson
+                    where class_id = asked.class_id and subject = asked.subject and day between \(first) and \(last)
+                        and group_id is not distinct from held.group_id and number between 0 and 99 and topic <> ''
+                    order by day, number limit 1)
             from (select class_id, subject from used union select unnest(\(unplanned)), \(subject)::text) asked cross join lateral (
                 select group_id, array_agg((day - \(first)::date) * 100 + number) as numbers from lesson
                 where class_id = asked.class_id and subject = asked.subject and day between \(first) and \(last) and number between 0 and 99
@@ -62,7 +70,8 @@ struct PlanYear: Sendable {
             let book = try Book(classID: row["class_id"], groupID: row["group_id"], subject: row["subject"])
             let numbers = try row["numbers", as: [Int].self]
             guard let places = try row["places", as: JSON<[PlanUse.Place]>?.self]?.value else {
-                recorded[book] = Set(numbers.map { PlanLesson(day: first + $0 / 100, number: $0 % 100) })
+                recorded[book] = Set(numbers.map(lesson))
+                firstTopics[book] = try row["first_topic", as: Int?.self].map(lesson)
                 return
             }
             let use = try row["plan_id", as: UUID?.self].map {
@@ -71,6 +80,7 @@ struct PlanYear: Sendable {
             uses.updateValue(use, forKey: book)
         }
         self.uses = uses
+        self.firstTopics = firstTopics
         let wanted = Set(uses.keys.map(\.whole) + unplanned.map { Book(classID: $0, groupID: nil, subject: subject ?? "") })
         for schoolClass in Set(wanted.map(\.classID)) {
             for day in first...last {
@@ -126,6 +136,14 @@ struct PlanYear: Sendable {
 
     /// Returns a gradebook's recorded lessons up to today, including the class's before it was divided.
     func held(by book: Book) -> Set<PlanLesson> { (written[book] ?? []).union(continuesClass(book) ? written[book.whole] ?? [] : []) }
+
+    /// Returns the lesson before which a gradebook was kept elsewhere: its first one with a topic, since marks may have
+    /// been brought without theirs. Until there is a topic, it is the first recorded one.
+    func beginning(of book: Book) -> PlanLesson? {
+        let recorded: Set<PlanLesson> = held(by: book)
+        let books: [Book] = continuesClass(book) ? [book.whole, book] : [book]
+        return books.compactMap { firstTopics[$0] }.first(where: recorded.contains) ?? recorded.min()
+    }
 
     func course(of book: Book) -> PlanCourse? { use(of: book).map { PlanCourse($0, lessons(of: book)) } }
 

@@ -152,6 +152,18 @@ import Web
         #expect(figures(year) == [[34, 33, 34, 0, 0]] && figures(autumn) == [[8, 8, 8, 0, 0]] && figures(before) == [[34, 0, 0, 3, 0]])
     }
 
+    @Test("Earlier marks without topics do not put a plan behind") func earlierMarks() async throws {
+        let school: School = School()
+        try await school.story { client in
+            let desk: Desk = try await biology(school, client)
+            try await desk.send("/preview", ["plan": desk.bring(20).plan])
+            try await desk.write("2026-11-11/2", ["cell-\(school.masha.text)": "5"])
+            try await desk.write("2026-11-18/2", ["topic": "Тема 5"])
+            let figures: String = try await desk.browser.get(desk.address(".json"), accept: "application/json").body
+            #expect(figures.contains(/"held" ?: ?2\b/) && figures.contains(/"topics" ?: ?5\b/))
+        }
+    }
+
     @Test("KT-4: one key fills what is empty, earlier marks keep their weight, and editing a lesson never changes the plan")
     func offer() async throws {
         let school = School()
