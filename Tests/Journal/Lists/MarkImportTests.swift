@@ -137,8 +137,8 @@ import Web
         }
     }
 
-    @Test("Every line goes to the class of its own day", arguments: [false, true]) func moved(onPage: Bool) async throws
-    {
+    @Test("Every line goes to the class of its own day", arguments: [false, true])
+    func moved(onPage: Bool) async throws {
         try await school.story { client in
             try await move()
             if onPage {
@@ -199,8 +199,21 @@ import Web
         }
     }
 
-    @Test("Lessons before the timetable's first day are added, but none on a day off") func lateTimetable() async throws
-    {
+    @Test("A preview begins with lost marks and with news, and names a result's class") func order() async throws {
+        try await school.story { client in
+            let head: Browser = try await school.reader(school.director, client)
+            let text: String = "ФИО;11.11;13.11;18.11;2 четверть;Средний балл\nБелова Маша;5/4;55;?!;5;4,5"
+            let preview: String = try await head.get(upload("Биология", text, by: head)).body
+            for (first, second) in [("Это не оценка", "Средний балл"), ("2-я четверть»", "2026/27 учебному")] {
+                let earlier: Range<String.Index> = try #require(preview.range(of: first))
+                #expect(preview[earlier.upperBound...].contains(second), "\(second)")
+            }
+            #expect(preview.contains("11.11:\u{A0}5\u{A0}4; 2-я четверть:\u{A0}5"))
+        }
+    }
+
+    @Test("Lessons before the timetable's first day are added, but none on a day off")
+    func lateTimetable() async throws {
         try await school.story { client in
             try await school.database.execute("update timetable_line set from_on = '2026-11-19'")
             let head: Browser = try await school.reader(school.director, client)

@@ -26,12 +26,12 @@ struct MarkImport: Sendable {
         let pupils: [UUID] = Array(Set(matched.entries.map(\.pupil.id)))
         let places: ListedPlaces = try ListedPlaces(of: pupils, timetable, today: time.today, in: tx)
         let adds: Bool = answers[Self.adding] == "add"
-        var tally: MarkTally = MarkTally(matched.account)
+        var tally: MarkTally = MarkTally()
         let marks: NewMarks = try NewMarks(
             matched.entries, timetable, places, today: time.today, addsLessons: adds, tally: &tally, in: tx)
         results = try NewResults(matched.entries, timetable, places, today: time.today, tally: &tally, in: tx).results
         lessons = WriteLessons(school: school, lessons: Array(marks.lessons.values), time: time, onlyAdds: true)
-        outcome = tally.outcome(bad: matched.bad)
+        outcome = tally.outcome(of: matched)
         let question: MarkQuestion = MarkQuestion(
             key: Self.adding, label: Sentence("Marks of school days without such a lesson"), value: adds ? "add" : "",
             choices: [.worded("", Sentence("leave out")), .worded("add", Sentence("add the lesson: it was held"))],

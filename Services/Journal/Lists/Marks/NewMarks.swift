@@ -173,7 +173,7 @@ struct NewMarks {
             lesson.works[place, default: WriteLessons.Work()].marks[seat.pupil] = .init(value: mark, comment: nil)
             lessons[lesson.key] = lesson
             tally.marks += 1
-            tally.show("\(one.key.day.short): \(mark)", of: entry, in: classNames[one.classID] ?? "")
+            tally.show(mark, under: one.key.day.short, of: entry, in: classNames[one.classID] ?? "")
             explain(work, of: one)
         }
     }
@@ -209,7 +209,7 @@ struct NewMarks {
                     lesson.attendances[seat.pupil] = sign
                     lessons[lesson.key] = lesson
                     tally.absences += 1
-                    tally.show("\(one.key.day.short): \(text)", of: entry, in: classNames[one.classID] ?? "")
+                    tally.show(text, under: one.key.day.short, of: entry, in: classNames[one.classID] ?? "")
                     continue
                 }
                 let written: String? = RegisterSign.text(old.state, old.reason)

@@ -17,7 +17,7 @@ struct NewResults {
 
     private(set) var results: ListedResults
     private let places: ListedPlaces
-    private var grades: [UUID: Int] = [:]
+    private var classes: [UUID: ClassName] = [:]
     private var parts: [Stage: ResultParts] = [:]
 
     init(
@@ -31,7 +31,7 @@ struct NewResults {
         let rules: AssessmentRules = try AssessmentRules.of(school: timetable.school, in: tx)
         let pupils: [UUID] = Array(Set(entries.map(\.pupil.id)))
         for id in Set(pupils.flatMap { places.stays(of: $0).map(\.classID) }) {
-            grades[id] = try Directory.schoolClass(id, in: tx)?.name.grade
+            classes[id] = try Directory.schoolClass(id, in: tx)?.name
         }
         // A result that was taken away has no value.
         let rows: [(UUID, String?)] = try tx.rows(
@@ -60,17 +60,23 @@ struct NewResults {
                 }
                 results.batches[batch, default: [:]][entry.pupil.id] = read
                 tally.results += 1
-                tally.show("\(results.title(of: batch)): \(value)", of: entry, in: "\(batch.grade)")
-                tally.account.guess(
-                    batch.day < today
-                        ? Sentence("A result is dated with the last day of its period.")
-                        : Sentence(
-                            "«%@» has not ended: its results are dated today, and families are told.",
-                            results.title(of: batch)))
+                tally.show(value, under: results.title(of: batch), of: entry, in: className(of: entry, in: batch))
+                if batch.day < today {
+                    tally.account.guess(Sentence("A result is dated with the last day of its period."))
+                } else {
+                    tally.openPeriods.insert(results.title(of: batch))
+                }
             } catch {
                 entry.skip(why: error.why, in: &tally.account)
             }
         }
+    }
+
+    /// Returns the pupil's class on a result's day; only the grade for a year before the school's records.
+    private func className(of entry: MarkEntry, in batch: ListedResults.Batch) -> String {
+        let name: ClassName? = places.stay(of: entry.pupil.id, on: batch.day).flatMap { classes[$0.classID] }
+        guard let name, name.grade == batch.grade else { return "\(batch.grade)" }
+        return name.compact
     }
 
     private mutating func batch(of entry: MarkEntry) throws(Refused) -> ListedResults.Batch {
@@ -118,7 +124,7 @@ struct NewResults {
     private func grade(of entry: MarkEntry) -> Int? {
         for stay in places.stays(of: entry.pupil.id) {
             let last: Int = schoolYear(on: stay.until ?? results.today)
-            guard entry.year <= last, let grade = grades[stay.classID] else { continue }
+            guard entry.year <= last, let grade = classes[stay.classID]?.grade else { continue }
             // Who repeats a year stays in his class through a change of year.
             let first: Int =
                 stay.from.map(schoolYear(on:)) ?? results.calendar.turns.keys.min().map { min($0, last) } ?? last
