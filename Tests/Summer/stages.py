@@ -406,16 +406,21 @@ def expect_free_meals_unpaid() -> None:
     """Classes confirm breakfast as the form has ticked it. Whose free one has ended has ordered none, and pays none."""
     spring, homes = noted()["spring"]["places"], classes()
     formerly_free = {pupil for pupil, name in spring.items() if grade(name) <= 4} | {people()[demo.facts["family"][1]]}
-    kitchen = Browser(demo, "kitchen")
+    tutor = Browser(demo, "tutor")
     for name in ("4А", "5А", "6Б"):
-        if form := kitchen.form(f"/canteen/classes/{homes[name]}/eaten?day={demo.today}&meal=breakfast"):
-            kitchen.open(form.action, form.values)
+        if form := tutor.form(f"/canteen/classes/{homes[name]}/eaten?day={demo.today}&meal=breakfast"):
+            tutor.open(form.action, form.values)
     census.rest(demo)
     sales = demo.ask("select person_id, amount_kopecks - budget_kopecks from canteen.sale"
                      f" where day = '{demo.today}' and kind = 'collective' and meal = 'breakfast'")
     payers = {pupil for pupil, price in sales if int(price)}
     expect(len(payers) > 15 and len(sales) - len(payers) > 15, f"{len(sales)} have had breakfast, {len(payers)} to pay")
     expect(not payers & formerly_free, "nobody pays for a breakfast that was free", payers & formerly_free)
+    told = dict(demo.ask("select child_id, news->'noLongerFree' ? 'breakfast' from notifier.new_year_letter"))
+    places = noted()["after"]["places"]
+    ended = {pupil: "t" for pupil in formerly_free & set(told) if grade(places[pupil]) > 4}
+    expect(len(ended) > 40, f"the free breakfast of {len(ended)} pupils whose families get letters has ended")
+    expect_same({pupil: told[pupil] for pupil in formerly_free if told.get(pupil) == "t"}, ended, "their letters say so")
 
 
 def september() -> None:
