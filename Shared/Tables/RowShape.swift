@@ -152,7 +152,7 @@ struct RowShape {
         // A title or the row above may have given the class to a signature: `Table.bare` writes it out.
         var cells: [String] = row.cells
         if let first = filled.first, filled.count > 1, fields.contains(where: { $0.place == first && $0.column.isClass }),
-            ClassName(cells[first]) != nil
+            ClassName(cells[first]) != nil, !SideRow.countsColumns(filled.map { row[$0] })
         {
             cells[first] = ""
         }
