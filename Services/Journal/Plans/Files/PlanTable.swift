@@ -6,26 +6,24 @@ import Tables
 struct PlanTable {
     /// How many rows from the top are searched for the header.
     static let headWithin = 40
-    /// The number of hours from which a topic gets a warning that it may be a section.
-    private static let manyHours = 5
 
-    private(set) var file: PlanFile
+    var file: PlanFile
     /// The sheet's name; empty unless the file has several sheets.
-    private var name = ""
-    private var columns = PlanColumns.bare
-    private var sections = PlanSections()
+    var name: String = ""
+    var columns: PlanColumns = PlanColumns.bare
+    var sections: PlanSections = PlanSections()
     /// The number of plan lines at the last total or term.
     private var partBegan = 0
     /// The numbers with which the next lesson may begin.
-    private var expected: [Int] = []
+    var expected: [Int] = []
     /// How many lessons of the last topic still lack a row of their own: its hours may be merged across several rows.
-    private var open = 0
+    var open: Int = 0
     /// Sample values of the columns that are not read, by column index.
-    private var unread: [Int: [String]] = [:]
+    var unread: [Int: [String]] = [:]
     /// The last of the rows whose hours the open section's topic sums up.
     private var lastSummed: Int?
     /// The rows whose empty hours were taken as one lesson.
-    private var withoutHours: [String] = []
+    var withoutHours: [String] = []
 
     init(into file: PlanFile) { self.file = file }
 
@@ -101,16 +99,16 @@ struct PlanTable {
         file.account.guess(Sentence("Where the hours are empty, one lesson is taken. Rows: %@.", rows))
     }
 
-    private func cell(_ role: PlanColumns.Role, of row: Sheet.Row) -> String { columns[role].map { row[$0] } ?? "" }
+    func cell(_ role: PlanColumns.Role, of row: Sheet.Row) -> String { columns[role].map { row[$0] } ?? "" }
 
     /// Returns a row's lesson numbers, from the number column («№ п/п», «№ урока») that names the most lessons.
     private func numbers(of row: Sheet.Row) -> PlanWords.Numbers? {
         columns.roles.indices.filter { columns.roles[$0] == .number }.compactMap { PlanWords.numbers(row[$0]) }.max { $0.count < $1.count }
     }
 
-    private func place(_ row: Sheet.Row) -> String { name.isEmpty ? "\(row.number)" : "\(row.number) (\(name))" }
+    func place(_ row: Sheet.Row) -> String { name.isEmpty ? "\(row.number)" : "\(row.number) (\(name))" }
 
-    private mutating func skip(_ row: Sheet.Row, _ why: Sentence) {
+    mutating func skip(_ row: Sheet.Row, _ why: Sentence) {
         file.account.skip(row: row.number, of: name, cells: row.cells, why: why)
     }
 
@@ -126,7 +124,7 @@ struct PlanTable {
 
     // MARK: - What a row is
 
-    private mutating func read(_ row: Sheet.Row, merges: [Sheet.Merge], before following: ArraySlice<Sheet.Row>) throws(FileRefused) {
+    mutating func read(_ row: Sheet.Row, merges: [Sheet.Merge], before following: ArraySlice<Sheet.Row>) throws(FileRefused) {
         let filled = row.cells.indices.filter { !row[$0].isEmpty }
         guard !filled.isEmpty else { return }
         if let side = side(row) { return skip(row, side.why) }
@@ -270,7 +268,7 @@ struct PlanTable {
     // MARK: - Sections and totals
 
     /// Begins the section that a row of its own names. One cell may hold a «Раздел» and its first «Тема».
-    private mutating func begin(heading row: Sheet.Row, label: Int) throws(FileRefused) {
+    mutating func begin(heading row: Sheet.Row, label: Int) throws(FileRefused) {
         var text: String = row[label]
         let lines: [String] = text.split(maxSplits: 1, whereSeparator: \.isNewline).map(String.init)
         if lines.count == 2, PlanWords.namesSection(lines[0]), PlanWords.titleAndHours(lines[0]).hours != nil,
@@ -287,7 +285,7 @@ struct PlanTable {
     }
 
     /// - Parameter hours: the section's hours, if a cell beside its name states them.
-    private mutating func begin(
+    mutating func begin(
         section text: String, in row: Sheet.Row, hours: Int? = nil, mayBeTopic: Bool = false, mayNest: Bool = false
     ) throws(FileRefused) {
         let title = PlanWords.titleAndHours(text)
@@ -331,7 +329,7 @@ struct PlanTable {
                 "\(count)"))
     }
 
-    private mutating func total(_ row: Sheet.Row, label: Int) throws(FileRefused) {
+    mutating func total(_ row: Sheet.Row, label: Int) throws(FileRefused) {
         try fillSection()
         let count: Int = file.lines.count
         let named: Int? = StatedTotal(row.cells, label: label).count
@@ -349,132 +347,5 @@ struct PlanTable {
         guard let stated else { return }
         if isOfPart { file.totals.notePart(agrees: read.contains(stated)) } else { file.totals.whole = stated }
         partBegan = count
-    }
-
-    // MARK: - Lessons
-
-    private mutating func lesson(_ row: Sheet.Row, number: PlanWords.Numbers?, merges: [Sheet.Merge]) throws(FileRefused) {
-        func isFromAbove(_ role: PlanColumns.Role) -> Bool {
-            merges.contains { $0.rows.lowerBound < row.number && $0.columns.lowerBound == columns[role] }
-        }
-        let above = file.lines.last
-        for index in row.cells.indices where !row[index].isEmpty {
-            let role = columns.roles.dropFirst(index).first.flatMap(\.self)
-            if role == nil || role == .date, unread[index, default: []].count < 3 { unread[index, default: []].append(row[index]) }
-        }
-        if !cell(.section, of: row).isEmpty { try begin(section: cell(.section, of: row), in: row) }
-        let own = text(.topic, of: row).map { columns == .bare ? Self.withoutNumber($0) : $0 }
-        guard let topic = own ?? above?.topic else { return skip(row, Sentence("It has no topic.")) }
-        var line = PlanLine(section: sections.name, topic: topic)
-        line.work = text(.work, of: row, longest: PlanLine.longestWork) ?? (isFromAbove(.work) ? above?.work : nil)
-        line.homework = text(.homework, of: row) ?? (isFromAbove(.homework) ? above?.homework : nil)
-        line.minutes = minutes(of: row) ?? (isFromAbove(.minutes) ? above?.minutes : nil) ?? line.homework.flatMap(PlanWords.closingMinutes)
-        if own == nil || isFromAbove(.hours), open > 0, cell(.hours, of: row).isEmpty {
-            file.lines[file.lines.count - open] = line
-            open -= 1
-            return check(number, count: 1, row)
-        }
-        let count = hours(of: row, number: number)
-        guard count > 0 else { return skip(row, Sentence("It has no hours.")) }
-        guard file.lines.count + count <= LessonPlan.longest else { throw PlanFile.tooLong }
-        check(number, count: count, row)
-        if columns[.hours] != nil, cell(.hours, of: row).isEmpty, count == 1,
-            row.cells.count(where: { !$0.isEmpty }) > 1
-        {
-            withoutHours.append(place(row))
-        }
-        // A total above this lesson was not the plan's.
-        file.totals.whole = nil
-        file.lines += Array(repeating: line, count: count)
-        open = count - 1
-        if [.work, .control, .practical].allSatisfy({ columns[$0] == nil }), let work = PlanWords.work(inTopic: topic) {
-            file.lines[file.lines.count - 1].work = work
-            file.account.guess(Sentence("There is no column «Вид работы»: the kinds of work are taken from the topics."))
-        }
-        // «Контрольные работы: 1» is the last of the topic's lessons.
-        var last = file.lines.count
-        for (role, kind) in [(PlanColumns.Role.control, WorkKind.control), (.practical, .practical)] {
-            guard let written = text(role, of: row, longest: PlanLine.longestWork) else { continue }
-            let lessons = PlanWords.hours(written)
-            let first = max(file.lines.count - count, last - (lessons ?? 1))
-            for index in first..<last where line.work == nil {
-                file.lines[index].work = lessons == nil && WorkKind(of: written) != nil ? written : kind.title
-            }
-            last = first
-        }
-    }
-
-    /// Returns a cell's text on one line, cut to `longest`; nil for an empty cell, a dash or a spreadsheet error.
-    private mutating func text(_ role: PlanColumns.Role, of row: Sheet.Row, longest: Int = PlanLine.longestText) -> String? {
-        let text = cell(role, of: row).oneLine
-        if let fault = Sheet.fault(of: text) {
-            file.account.skip(row: row.number, of: name, cells: [text], why: fault)
-            return nil
-        }
-        if text.count > longest {
-            file.account.guess(Sentence("A cell of row %@ is cut to %@ characters.", place(row), "\(longest)"))
-        }
-        return text.allSatisfy { "-–—".contains($0) } ? nil : String(text.prefix(longest)).oneLine
-    }
-
-    /// Returns a topic without its leading number: «12. Дроби» gives «Дроби».
-    private static func withoutNumber(_ text: String) -> String {
-        let rest = text.drop(while: \.isNumber)
-        return rest.count < text.count && (rest.hasPrefix(". ") || rest.hasPrefix(") ")) ? String(rest.dropFirst(2)) : text
-    }
-
-    private mutating func minutes(of row: Sheet.Row) -> Int? {
-        guard let written = text(.minutes, of: row), written != "0" else { return nil }
-        let minutes = HomeworkMinutes.read(written)
-        if minutes == nil {
-            file.account.skip(row: row.number, of: name, cells: [written], why: Sentence("Minutes from 1 to 300, such as 20."))
-        }
-        return minutes
-    }
-
-    /// How many lessons a row is: by its numbers where it has several, else by its hours.
-    private mutating func hours(of row: Sheet.Row, number: PlanWords.Numbers?) -> Int {
-        let written = cell(.hours, of: row)
-        let hours = PlanWords.hours(written)
-        var count = hours ?? 1
-        if let number, let range = number.range, range.count > 1, !number.wasDate || hours == nil && expected.contains(range.lowerBound) {
-            count = range.count
-            if number.wasDate {
-                file.account.guess(
-                    Sentence("The number of row %@ has become a date. It is read as lessons %@.", place(row), PlanOffer.text(range)))
-            }
-        }
-        if !written.isEmpty, hours != count {
-            file.account.guess(
-                Sentence(
-                    "Row %@ has «%@» for its hours. Lessons made of it: %@.", place(row), String(written.oneLine.prefix(30)), "\(count)"))
-        } else if count >= Self.manyHours {
-            file.account.guess(
-                Sentence("Row %@ makes %@ lessons with one topic. If it is a section, delete the row.", place(row), "\(count)"))
-        }
-        return count
-    }
-
-    /// Adds a warning where the lesson numbers jump: a row may have been lost in copying.
-    private mutating func check(_ number: PlanWords.Numbers?, count: Int, _ row: Sheet.Row) {
-        guard let range = number?.range else {
-            let written = cell(.number, of: row)
-            if number == nil, !written.isEmpty {
-                file.account.skip(
-                    row: row.number, of: name, cells: [written], why: Sentence("It is no number of a lesson. The row's topic is read."))
-            }
-            expected = []
-            return
-        }
-        let beginsSection = range.lowerBound == 1 && (sections.inner?.began ?? 0) == file.lines.count
-        if let next = expected.isEmpty ? (file.lines.isEmpty ? 1 : nil) : expected.last, range.lowerBound != next,
-            !expected.contains(range.lowerBound), !beginsSection
-        {
-            file.account.guess(
-                Sentence(
-                    "Row %@ has the number %@ where %@ is expected. Lessons go by the order of the rows.", place(row),
-                    "\(range.lowerBound)", "\(next)"))
-        }
-        expected = [range.upperBound + 1, range.lowerBound + count]
     }
 }
