@@ -15,7 +15,7 @@ select put('sale', 'id', own(2)::text, 'kind', 'personal', 'state', 'completed')
 select put('sale', 'kind', 'personal', 'state', 'pending'), put('attempt', 'state', 'asked', 'asked_at', '2020-01-15');
 
 -- round PublishNewYearMeals fails in year_change
--- served: told ->> 'version' = '1' from year_change where id = own()
+-- served: coalesce(told ->> 'version' = '1', false) from year_change where id = own()
 select put('year_change', 'watched_until', '2199-01-01',
     'plan', jsonb_build_object('changeID', own(), 'version', 1, 'schoolID', own(), 'year', 2026,
     'state', 'applied', 'timesApplied', 1, 'day', '2026-11-27', 'classes', '[]'::jsonb, 'pupils', '[]'::jsonb,

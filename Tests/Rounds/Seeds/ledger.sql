@@ -14,7 +14,7 @@ select put('subsidy', 'id', own(2)::text, 'amount', '700', 'every', 'schoolDay',
 select put('subsidy_review');
 
 -- round PublishNewYearServices fails in year_change
--- served: told ->> 'version' = '1' from year_change where id = own()
+-- served: coalesce(told ->> 'version' = '1', false) from year_change where id = own()
 select put('year_change', 'watched_until', '2199-01-01',
     'plan', jsonb_build_object('changeID', own(), 'version', 1, 'schoolID', own(), 'year', 2026,
     'state', 'applied', 'timesApplied', 1, 'day', '2026-11-27', 'classes', '[]'::jsonb, 'pupils', '[]'::jsonb,
