@@ -35,6 +35,12 @@ struct PeopleImporter: TableImporter {
     func receive(_ visit: Visit) async throws -> ReceivedFile {
         let reader: FormReader = try await visit.formReader()
         let sent = try reader.read(UploadInputs.file)
+        if visit.isAsked(UploadInputs.ofNewcomers), try await Self.isOneRoster(sent) {
+            throw FieldErrors(
+                UploadInputs.file,
+                visit.tr("A ZIP of OneRoster enters its people at once, so it goes to «People» → «Load lists».") + " "
+                    + visit.tr("Here bring a table of the newcomers."))
+        }
         let chosen: String = SchoolInZip.about(in: reader)
         let zip: OneRoster? = try await SchoolInZip.asking(of: sent, about: chosen, visit) {
             try await OneRoster.read(sent.content, name: sent.name, school: SchoolInZip.id(in: chosen))
@@ -154,6 +160,12 @@ struct PeopleImporter: TableImporter {
             throw Problem.notFound
         }
         return upload
+    }
+
+    private static func isOneRoster(_ sent: FormFile) async throws -> Bool {
+        // A ZIP of several schools cannot be read before one is chosen.
+        if let schools = try? await OneRoster.schools(in: sent.content), schools.count > 1 { return true }
+        return try await OneRoster.read(sent.content, name: sent.name) != nil
     }
 
     private func readableRoster(_ upload: ListUpload, _ visit: Visit) async throws -> Roster? {

@@ -169,6 +169,10 @@ import Testing
             ])
             let asked = try await curator.post(lists, [:], file: "file", named: "all.zip", district)
             #expect(asked.status == .unprocessableContent && asked.body.contains("Вторая (B)"))
+            for content: Data in [zip, district] {
+                let early = try await curator.post(lists + "?newcomers=yes", [:], file: "file", named: "a.zip", content)
+                #expect(early.status == .unprocessableContent && early.body.contains("вносит людей сразу"))
+            }
             let sent = try await curator.post(lists, ["zip-school": "B"], file: "file", named: "all.zip", district)
             let chosen: String = try #require(sent.location)
             #expect(try await curator.post(chosen).status == .seeOther)
