@@ -19,6 +19,8 @@ struct YearClassesPage: Page {
         let sharesTeacher: Bool
         let isOpen: Bool
         let fields: [Field]
+        /// Who will lead each class, for a reader who cannot choose that.
+        let leaders: [String]
     }
 
     let title: String
@@ -32,7 +34,12 @@ struct YearClassesPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let today = visit.today
-        let (desk, staff) = try await database.read { try (YearDesk(of: school, on: today, in: $0), SchoolTeacher.all(at: school, in: $0)) }
+        let (desk, staff, mayChoose) = try await database.read { tx in
+            try (
+                YearDesk(of: school, on: today, in: tx), SchoolTeacher.all(at: school, in: tx),
+                visit.mayChooseClassTeachers(at: school, in: tx)
+            )
+        }
         let form = try await FormRenderer(for: visit, errors: errors)
         title = visit.tr("Next year's calendar and classes")
         head = desk.head(visit)
@@ -45,11 +52,16 @@ struct YearClassesPage: Page {
         calendarAddress =
             visit.sections.contains("substitutions") ? Routes.address("/journal/schools/{school}/school-year/next", school) : nil
         let unled = desk.classesWithoutTeacher
-        grades = desk.plan.map { plan in (0...12).compactMap { Self.grade($0, of: plan, staff: staff, unled: unled, form) } } ?? []
+        grades = (0...12).compactMap { grade in
+            desk.plan.flatMap { Self.grade(grade, of: $0, staff: staff, mayChoose: mayChoose, unled: unled, form) }
+        }
     }
 
     /// - Parameter grade: of this year; 0 for the first classes of the next.
-    private static func grade(_ grade: Int, of plan: YearPlan, staff: [SchoolTeacher], unled: [ClassName], _ form: FormRenderer) -> Grade? {
+    private static func grade(
+        _ grade: Int, of plan: YearPlan, staff: [SchoolTeacher], mayChoose: Bool, unled: [ClassName],
+        _ form: FormRenderer
+    ) -> Grade? {
         let visit = form.visit
         let inputs = YearChangeRoutes.classes
         let present = plan.movingClasses.filter { $0.name.grade == grade }
@@ -61,7 +73,11 @@ struct YearClassesPage: Page {
                 label: visit.tr("%@ becomes", schoolClass.name),
                 hint: YearPlan.lastOfLevel.contains(grade) ? visit.tr("Empty: the class finishes school.") : nil)
         }
-        let teachers: [Field] = next.map { form.teacherField(of: $0, in: plan, among: staff) }
+        let teachers: [Field] = mayChoose ? next.map { form.teacherField(of: $0, in: plan, among: staff) } : []
+        let leaders: [String] = (mayChoose ? [] : next).map { name in
+            let leader: SchoolTeacher? = staff.first { $0.id == plan.teachers(of: name).first }
+            return visit.tr("Class teacher of %@", name) + ": " + (leader?.name.full ?? visit.tr("nobody yet"))
+        }
         let names = present.map { inputs.destination.row($0.id.text).name } + next.map { inputs.teacher.row($0.compact).name }
         let steps = present.map { "\($0.name.compact) → \(plan.next(of: $0)?.compact ?? visit.tr("finishes"))" }
         return Grade(
@@ -69,6 +85,6 @@ struct YearClassesPage: Page {
             summary: (steps + next.filter { plan.sources(of: $0).isEmpty }.map(\.compact)).joined(separator: ", "),
             lacksTeacher: next.contains(where: unled.contains),
             sharesTeacher: next.contains(where: plan.sharingClasses.contains),
-            isOpen: names.contains { form.errors[$0] != nil }, fields: destinations + teachers)
+            isOpen: names.contains { form.errors[$0] != nil }, fields: destinations + teachers, leaders: leaders)
     }
 }

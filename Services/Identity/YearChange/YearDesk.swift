@@ -66,10 +66,20 @@ extension YearPlan {
     var sharingClasses: [ClassName] { Set(doublyLed.flatMap(\.classes)).sorted() }
 }
 
+extension Visit {
+    /// Whether the reader may choose who leads next year's classes.
+    func mayChooseClassTeachers(at school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        try Appointment.of(viewer.personID, at: school, about: nil, in: tx).refusal(of: .classTeacher) == nil
+    }
+}
+
 extension FormRenderer {
     /// The choice of who leads one of next year's classes.
     func teacherField(of name: ClassName, in plan: YearPlan, among staff: [SchoolTeacher]) -> Field {
-        let entries: [(value: UUID?, title: String)] = staff.map { ($0.id, $0.name.full) }
+        let present: UUID? = plan.teachers(of: name).first
+        // Nobody appoints himself.
+        let entries: [(value: UUID?, title: String)] =
+            staff.filter { $0.id != visit.viewer.personID || $0.id == present }.map { ($0.id, $0.name.full) }
         let others: [String] = plan.doublyLed.filter { $0.classes.contains(name) }.flatMap(\.classes)
             .filter { $0 != name }.map(\.compact)
         let hints: [String?] = [
@@ -78,7 +88,7 @@ extension FormRenderer {
         ]
         let hint: String = hints.compactMap(\.self).joined(separator: " ")
         return field(
-            YearChangeRoutes.classes.teacher.row(name.compact), plan.teachers(of: name).first, among: entries,
+            YearChangeRoutes.classes.teacher.row(name.compact), present, among: entries,
             blank: visit.tr("nobody yet"), label: visit.tr("Class teacher of %@", name), hint: hint.isEmpty ? nil : hint)
     }
 }

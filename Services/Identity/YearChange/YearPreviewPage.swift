@@ -32,7 +32,7 @@ struct YearPreviewPage: Page {
     let sums: [Sum]
     let classes: [SchoolClass]
     let warnings: [String]
-    /// The choice of a teacher for each class that has none, or shares one.
+    /// The choice of a teacher for each class that has none, or shares one; empty for who may not choose.
     let teachers: [Field]
     let arranging: String
     let season: String
@@ -44,9 +44,10 @@ struct YearPreviewPage: Page {
         let school = try visit.uuid("school")
         let today = visit.today
         let inputs = YearChangeRoutes.papers
-        let (desk, staff, doubts) = try await database.read { tx in
+        let (desk, staff, doubts, mayChoose) = try await database.read { tx in
             let desk = try YearDesk(of: school, on: today, in: tx)
-            return try (desk, SchoolTeacher.all(at: school, in: tx), Doubts(desk.change, in: tx))
+            let mayChoose: Bool = try visit.mayChooseClassTeachers(at: school, in: tx)
+            return try (desk, SchoolTeacher.all(at: school, in: tx), Doubts(desk.change, in: tx), mayChoose)
         }
         let form = try await FormRenderer(for: visit, errors: errors)
         let change = desk.change
@@ -68,7 +69,7 @@ struct YearPreviewPage: Page {
         warnings = desk.plan == nil ? [] : Self.warnings(desk, doubts, visit) + shared
         teachers =
             desk.plan.map { plan in
-                Set(desk.classesWithoutTeacher + plan.sharingClasses).sorted().map {
+                Set(mayChoose ? desk.classesWithoutTeacher + plan.sharingClasses : []).sorted().map {
                     form.teacherField(of: $0, in: plan, among: staff)
                 }
             } ?? []

@@ -75,6 +75,24 @@ import Testing
         }
     }
 
+    @Test("A deputy head reads who will lead a class, and is offered no choice") func deputyHead() async throws {
+        try await story { browser, school, id in
+            let place: String = "/identity/schools/\(id.text)/year-change"
+            let teacher: String = try await school.id("S2").text
+            let both: [String: String] = ["teacher-4А": teacher, "teacher-8Б": teacher]
+            #expect(try await browser.post("\(place)/classes", both).status == .seeOther)
+            let reader: UUID = try await school.id("S1")
+            try await school.database.transaction { tx in
+                _ = try tx.execute(
+                    "update role_held set role = 'deputyHead' where person_id = \(reader) and role = 'curator'")
+            }
+            let classes: String = try await browser.get("\(place)/classes").body
+            #expect(classes.contains("Орлов") && classes.contains("name=\"to-") && !classes.contains("name=\"teacher-"))
+            let preview: String = try await browser.get("\(place)/preview").body
+            #expect(preview.contains("несколькими классами") && !preview.contains("name=\"teacher-"))
+        }
+    }
+
     @Test("Newcomers are typed or brought as a list, and nobody is entered before the change") func newcomers() async throws {
         try await story { browser, school, id in
             let place = "/identity/schools/\(id.text)"
