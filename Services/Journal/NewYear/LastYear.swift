@@ -33,7 +33,7 @@ struct LastYear: Sendable {
         _ change: FollowedChange, before day: Day, _ snapshot: TimetableSnapshot, groups: [UUID: ClassGroup],
         teachers: [GroupPeople.Teacher], learners: [GroupPeople.Learner], pupils: [UUID], in tx: borrowing Transaction
     ) throws {
-        let last = min(change.lastDay(snapshot.calendar) ?? change.july - 1, day - 1)
+        let last = Self.lastDay(of: change.year, before: day, snapshot.calendar)
         let week = snapshot.lines.filter { $0.holds(on: last) }
         let named = week.map { ($0.group, $0.subject, $0.teachers) }
         let appointed = teachers.filter { !$0.isByTimetable && $0.isThere(on: last) }.map { ($0.groupID, $0.subject, [$0.personID]) }
@@ -50,6 +50,12 @@ struct LastYear: Sendable {
         members = Dictionary(grouping: learners.filter { $0.isThere(on: last) }, by: \.groupID).mapValues { $0.map(\.personID) }
         let stays = try Directory.stays(ofPupils: pupils, in: tx).filter { $0.includes(day - 1) }
         homes = Dictionary(stays.map { ($0.personID, $0.classID) }, uniquingKeysWith: { $1 })
+    }
+
+    /// Returns a year's last school day before the pupils change classes on `day`; without terms, 30 June at most.
+    static func lastDay(of year: Int, before day: Day, _ calendar: SchoolCalendar) -> Day {
+        let ends: Day? = calendar.terms.filter { StudyPeriods.year(of: $0.starts) == year }.map(\.ends).max()
+        return min(ends ?? Day(year: year + 1, month: 6, day: 30) ?? day, day - 1)
     }
 
     /// Returns the former classes that each supplied at least a quarter of `pupils`, the largest share first.

@@ -10,6 +10,8 @@ struct NewYearGaps: Sendable {
     /// The subjects of classes and groups whose lessons have no teacher.
     let untaught: Int
     let withoutWeek: Int
+    /// The classes that have lessons, but no ``FullWeek``.
+    let withShortWeek: Int
     /// Whether any class has a timetable.
     let isAnyTaught: Bool
     /// The pupils who are in no subgroup of a compulsory subject.
@@ -45,6 +47,8 @@ struct NewYearGaps: Sendable {
         waiting = pupils.keys.count { !taken.contains($0) && weeks[$0]?.contains(where: \.teachers.isEmpty) ?? true }
         untaught = Dictionary(grouping: bare, by: \.group).values.reduce(0) { $0 + Set($1.map(\.subject)).count }
         withoutWeek = pupils.count - weeks.count
+        let full: FullWeek = FullWeek(after: ending, before: day, snapshot)
+        withShortWeek = weeks.count { !full.isReached(by: $0.value, of: $0.key) }
         isAnyTaught = !weeks.isEmpty
         clashes = PlannedWeek(entered: lines, timetable, classes: timetable.classes(of:)).clashes.count
         let divided: [UUID: [TimetableLine]] = weeks.mapValues {

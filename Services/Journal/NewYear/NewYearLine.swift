@@ -17,10 +17,13 @@ struct NewYearLine: Page {
             try NewYearGaps(at: school, TimetableSnapshot.of(school: school, in: tx), in: tx)
         }
         title = visit.tr("Groups and teachers of the new year")
+        let short: Int = gaps?.withShortWeek ?? 0
+        let more: String = short > 0 ? " " + visit.tr("Classes with under half of last year's lessons: %@.", short) : ""
         text =
             gaps.map {
                 visit.tr(
                     "Classes that wait for their teachers: %@; without a timetable: %@.", $0.waiting, $0.withoutWeek)
+                    + more
             } ?? visit.tr("The pupils are in their old classes")
     }
 }

@@ -53,10 +53,12 @@ struct NewYearNeeds {
         let waiting: String = visit.trn(
             gaps.waiting, "%d class waits for its teachers.", "%d classes wait for their teachers.")
         let untaught: String = visit.tr("Subjects without a teacher: %@.", gaps.untaught)
+        let bare: String = visit.tr("Classes without a timetable: %@.", gaps.withoutWeek)
+        let short: String = visit.tr("Classes with under half of last year's lessons: %@.", gaps.withShortWeek)
         let later: SchoolNeeds.Gap? = gaps.isAnyTaught ? nil : .init(visit.tr("After the timetable."))
         return [
             (.newTeachers, gap(gaps.waiting, waiting) ?? gap(gaps.untaught, untaught)),
-            (.newTimetable, gap(gaps.withoutWeek, visit.tr("Classes without a timetable: %@.", gaps.withoutWeek))),
+            (.newTimetable, gap(gaps.withoutWeek, bare) ?? gap(gaps.withShortWeek, short)),
             (.newGroups, later ?? gap(gaps.unplaced, visit.tr("Pupils without a subgroup: %@.", gaps.unplaced))),
             (
                 .clashes,

@@ -141,12 +141,13 @@ struct NewYearProposal: Sendable {
         let lines = snapshot.lines.filter { ($0.until ?? firstDay) >= firstDay }
         let taken = try tx.rows(
             "select class_id, without_groups from new_class where change_id = \(change.id)", as: UUID.self, Bool.self)
+        let full: FullWeek = FullWeek(after: change.year, before: day, snapshot)
         classes = records.compactMap { record in
             guard let own = pupils[record.id], !own.isEmpty else { return nil }
             let sources = last.sources(of: own.map(\.id)).compactMap { id in records.first { $0.id == id } }
             let new = lines.filter { groups[$0.group]?.classIDs.contains(record.id) == true }
             let old = OfferedWeek(to: record, from: sources, among: records, last, groups, change: change.id)
-            let hasWeek = !new.isEmpty && new.count * 2 >= old.lines.count
+            let hasWeek = full.isReached(by: new, of: record.id)
             if !hasWeek { for group in old.newGroups { groups[group.id] = group } }
             return NewClass(
                 record: record, pupils: own, sources: sources, isTaken: taken.contains { $0.0 == record.id },

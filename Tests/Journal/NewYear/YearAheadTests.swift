@@ -156,6 +156,15 @@ import Web
         #expect(first.added.count == 1 && first.ended.isEmpty && first.kept.isEmpty && first.outgoing.count == 3)
         let again = try await school.database.transaction { try file.run(at: Self.first - 1, in: $0) }
         #expect(again.kept.count == 1 && again.added.isEmpty && again.ended.isEmpty && again.outgoing.isEmpty)
+
+        // One lesson of three is a short week, on the heads' first page as on that of the new year.
+        try await school.database.read { tx in
+            let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school.school, in: tx)
+            let gaps: NewYearGaps? = try NewYearGaps(at: school.school, snapshot, in: tx)
+            let proposal: NewYearProposal? = try NewYearProposal.latest(at: school.school, in: tx)
+            let hasWeek: Bool? = proposal?.classes.first { $0.record.id == turning.eighth }?.hasWeek
+            #expect(gaps?.withShortWeek == 1 && hasWeek == false)
+        }
     }
 
     @Test("LS-12: a kept week's clash is named, and mended by exchanging two lessons of one class") func clash()
