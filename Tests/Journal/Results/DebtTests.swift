@@ -63,6 +63,33 @@ import Web
         }
     }
 
+    @Test("MV-8: a failed final result is one debt, whatever the year's is, and a pass corrects what has failed")
+    func finalResult() async throws {
+        try await school.story { [school] client in
+            let list: String = """
+                pupil_number,year,grade,part,subject,value
+                P1,2025,9,year,Алгебра,3
+                P1,2025,9,final,Алгебра,2
+                P2,2025,9,year,Алгебра,2
+                P2,2025,9,final,Алгебра,2
+                """
+            _ = try await school.database.transaction { [school] tx in
+                try ImportResults(table: NamedRows(text: list))
+                    .run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
+            }
+            let home: String = "/journal/schools/\(school.school.text)/debts"
+            let director = try await school.reader(school.director, client)
+            let page: String = try await director.get(home).body
+            let ids: [String] = page.matches(of: /id="debt-([0-9a-f-]{36})"/).map { String($0.output.1) }
+            #expect(ids.count == 2 && page.contains("Белова") && page.contains("Агапов"))
+            let passed: [String: String] = ["day-1": "2026-11-16", "value-1": "4"]
+            for id in ids { #expect(try await director.post("\(home)/\(id)", passed).status == .seeOther) }
+            let values: [String] = try await school.database.rows(
+                "select value from result where grade = 9 order by 1", as: String.self)
+            #expect(values == ["3", "4", "4", "4"])
+        }
+    }
+
     @Test("MV-9: a debt of any year is shown and can be settled, unless its grade was repeated") func longAgo()
         async throws
     {

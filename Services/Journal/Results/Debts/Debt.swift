@@ -19,14 +19,16 @@ struct Debt: Sendable, Equatable {
     /// The failing values as a SQL literal: a cached query plan cannot use `result_not_passed` with parameters.
     static let failingList: SQL = "(\(unescaped: failing.map { "'\($0)'" }.joined(separator: ", ")))"
 
-    /// The identifier of the failed result of the year.
+    /// The identifier of the failed result of the year, or of the final one where the year was passed.
     let id: UUID
     let personID: UUID
     let grade: Int
     let year: Int
     let subject: String
-    /// The result's current value; a pass once the pupil has made up for the debt.
+    /// The final result's current value, else the year's; a pass once the pupil has made up for the debt.
     let value: String
+    /// The results that a passed attempt corrects: the year's, the final one, or both.
+    let failedParts: [ResultPart]
     let term: DebtTerm
     var attempts: [Int: Attempt] = [:]
 
@@ -64,21 +66,31 @@ struct Debt: Sendable, Equatable {
             attempts[result, default: [:]][number] = Attempt(day: day, value: value)
         }
         let lastYear = StudyPeriods.year(of: today) - 1
+        let tried: [UUID] = Array(attempts.keys)
+        let ofSameSubject: SQL = """
+            person_id = r.person_id and year = r.year and school_id = r.school_id and subject = r.subject and not ended
+            """
         return try transaction.records(
             """
-            select r.id, r.person_id, r.grade, r.year, r.subject, r.value, r.set_on, t.since_on, t.ill_days, array(
+            select r.id, r.person_id, r.grade, r.year, r.subject, r.set_on, t.since_on, t.ill_days,
+                coalesce(f.value, r.value) as value, f.value as final_value,
+                case when r.part = 'year' then r.value end as year_value, array(
                 select distinct a.lesson_day from attendance a
                 where a.person_id = r.person_id and a.lesson_day >= make_date(r.year, 9, 1) and a.state <> 'present'
                     and a.reason = 'illness' order by 1) as illness,
-                r.value in \(failingList) and not exists (
+                coalesce(f.value, r.value) in \(failingList) and not exists (
                     select from result later
-                    where later.person_id = r.person_id and not later.ended
-                        and (later.year > r.year and later.grade <= r.grade
-                            or (later.school_id, later.year, later.subject) = (r.school_id, r.year, r.subject)
-                                and later.part = 'final' and later.value not in \(failingList))) as is_owed
+                    where later.person_id = r.person_id and not later.ended and later.year > r.year
+                        and later.grade <= r.grade) as is_owed
             from result r left join lateral (select since_on, ill_days from debt_term where result_id = r.id offset 0) t on true
-            where r.person_id = any(\(people)) and r.part = 'year' and not r.ended
-                and r.subject <> \(Behaviour.subject) and (r.value in \(failingList) or r.id = any(\(Array(attempts.keys))))
+            left join lateral (select value from result where part = 'final' and \(ofSameSubject) offset 0) f on true
+            where r.person_id = any(\(people)) and not r.ended and r.subject <> \(Behaviour.subject)
+                and (r.part = 'year' and r.value in \(failingList) or r.part = 'final' and r.value in \(failingList)
+                    or r.id = any(\(tried)))
+                and (r.part = 'year' or not exists (
+                    select from result
+                    where part = 'year' and \(ofSameSubject) and (value in \(failingList) or id = any(\(tried)))
+                    offset 0))
             order by r.year, r.subject, r.id
             """
         ) { row -> Debt? in
@@ -95,9 +107,13 @@ struct Debt: Sendable, Equatable {
                 illness: row["illness", as: [Day].self])
             let isRecent: Bool = year >= lastYear || year == lastYear - 1 && today <= term.lastDay + afterwards
             guard try row["is_owed", as: Bool.self] || isRecent else { return nil }
+            let results: [(part: ResultPart, value: String?)] = try [
+                (.year, row["year_value", as: String?.self]), (.final, row["final_value", as: String?.self]),
+            ]
+            let failed: [ResultPart] = results.filter { $0.value.map(isPassed) == false }.map(\.part)
             return try Debt(
-                id: id, personID: row["person_id"], grade: grade, year: year, subject: row["subject"], value: row["value"], term: term,
-                attempts: attempts[id] ?? [:])
+                id: id, personID: row["person_id"], grade: grade, year: year, subject: row["subject"],
+                value: row["value"], failedParts: failed, term: term, attempts: attempts[id] ?? [:])
         }.compactMap(\.self)
     }
 }

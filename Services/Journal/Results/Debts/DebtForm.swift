@@ -7,7 +7,7 @@ import Web
 
 /// Handles the form with the days and marks of a pupil's attempts to make up for a debt.
 ///
-/// A pass replaces the year's result, as a correction that the family sees (BY-14).
+/// A pass replaces the failed results, the year's and the final one, as a correction that the family sees (BY-14).
 struct DebtForm {
     /// The form's fields; `day` and `mark` have a row for each attempt.
     struct Fields: Inputs {
@@ -48,14 +48,15 @@ struct DebtForm {
             }
             guard debt.isOpen, let passed = attempts.values.first(where: { $0.value.map(Debt.isPassed) ?? false }) else { return }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            try SetResults(
-                school: school, grade: debt.grade, year: debt.year, part: .year, title: "год", subject: debt.subject,
-                cells: [
-                    .init(
-                        person: debt.personID, entry: ResultEntry(value: passed.value, reason: "задолженность сдана \(passed.day.short)"),
-                        proposal: nil)
-                ], isCorrection: true, by: visit.viewer.personID, byName: name
-            ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
+            let entry: ResultEntry = ResultEntry(value: passed.value, reason: "задолженность сдана \(passed.day.short)")
+            for part in debt.failedParts {
+                try SetResults(
+                    school: school, grade: debt.grade, year: debt.year, part: part,
+                    title: part == .final ? "итоговая оценка" : "год", subject: debt.subject,
+                    cells: [.init(person: debt.personID, entry: entry, proposal: nil)], isCorrection: true,
+                    by: visit.viewer.personID, byName: name
+                ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
+            }
         }
         return .seeOther(Routes.address("/journal/schools/{school}/debts", school, query: ["saved": 1]))
     }
