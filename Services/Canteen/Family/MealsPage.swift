@@ -31,6 +31,8 @@ struct MealsPage: Page {
         let isWithoutMenu: Bool
         /// Said where the child's class has no lessons, while others have.
         let isDayOff: Bool
+        /// Said where he will have left with a scheduled change of year.
+        let isGone: Bool
         /// What the week's meals give him, drawn; nil where the menu does not say.
         let week: String?
         let links: Kid
@@ -128,7 +130,10 @@ extension MealsPage {
     private static func tables(_ read: Reading, _ kids: [Kid], _ deadlines: [String?], _ visit: Visit) -> [Table] {
         read.children.enumerated().map { index, child in
             let places = read.places.filter { $0.child.id == child.id }
-            let isDayOff = places.isEmpty && read.calendars[child.schoolID]?.isDayOff(read.day, for: child.classID) == true
+            let isGone: Bool = read.gone.contains(child.id)
+            let isDayOff: Bool =
+                places.isEmpty && !isGone
+                && read.calendars[child.schoolID]?.isDayOff(read.day, for: child.classID) == true
             return Table(
                 id: "table-\(index)", name: read.children.count == 1 ? nil : child.name?.given ?? child.pupilCode,
                 accent: child.accent.rawValue,
@@ -149,8 +154,9 @@ extension MealsPage {
                     meal.share = share == place.served.meal.price ? nil : visit.format.money(share)
                     meal.done = OrderDone(place, read.day, meal.order, visit)
                     return meal
-                }, isNone: places.isEmpty && !isDayOff, isWithoutMenu: !read.schoolsWithMenu.contains(child.schoolID),
-                isDayOff: isDayOff, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit),
+                }, isNone: places.isEmpty && !isDayOff && !isGone,
+                isWithoutMenu: !read.schoolsWithMenu.contains(child.schoolID),
+                isDayOff: isDayOff, isGone: isGone, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit),
                 links: kids[index], deadline: deadlines[index])
         }
     }
@@ -161,6 +167,8 @@ extension MealsPage {
         let mayOrder: Set<UUID>
         /// Of whom the reader sees the meals, and not the notes of absence.
         let hidesAbsence: Set<UUID>
+        /// Who will have left by the day.
+        let gone: Set<UUID>
         let served: [MenuOfDay.Served]
         let schoolsWithMenu: Set<UUID>
         let day: Day
@@ -223,6 +231,7 @@ extension MealsPage {
             let served = try MenuOfDay.served(schools: schools, from: day, until: day, in: tx).compactMapValues { $0[day] }
             let calendars = kitchens.mapValues(\.calendar)
             let eaters = try Eater.of(children, on: day, in: tx)
+            gone = Set(eaters.filter { !$0.value.isAtSchool(on: day) }.keys)
             let week: Week = try Week(of: children, eaters, calendars, around: day, in: tx)
             var places: [Place] = []
             if !children.isEmpty, !served.isEmpty {
@@ -281,6 +290,7 @@ extension MealsPage {
             for child in children {
                 let eater = eaters[child.id] ?? Eater()
                 let eaten = served[child.schoolID, default: [:]].filter { calendars[child.schoolID]?.isDayOff($0.key, for: child.classID) != true }
+                    .filter { eater.isAtSchool(on: $0.key) }
                 let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
                 food[child.id] = WeekOfFood(
                     days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })

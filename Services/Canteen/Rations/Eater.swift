@@ -11,6 +11,10 @@ struct Eater: Sendable, Hashable {
     var grade: Int?
     /// The meals that the child's free-meal categories pay for.
     var covered: Set<MealKind> = []
+    /// The day of the scheduled change of year with which the child leaves the school.
+    var goneFrom: Day?
+
+    func isAtSchool(on day: Day) -> Bool { goneFrom.map { day < $0 } ?? true }
 
     /// Returns the meals of the child's ration and shift in the order of the day; empty if the menu has none.
     func meals(of served: [MenuOfDay.Served]) -> [MenuOfDay.Served] {
@@ -48,8 +52,11 @@ extension Eater {
             """
             select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,
                 home.ration as class_ration, home.shift, held.rations as category_rations, held.meals as covered,
-                coming.class_id as coming_class_id, coming.school_id as coming_school_id
-            from unnest(\(children.map(\.id)), \(children.map(classID))) as child (id, class_id)
+                coming.class_id as coming_class_id, coming.school_id as coming_school_id, gone.day as gone_from
+            from unnest(\(children.map(\.id)), \(children.map(classID)), \(children.map(\.schoolID)))
+                as child (id, class_id, school_id)
+            left join \(Directory.comingPlaces) gone on gone.person_id = child.id and gone.school_id = child.school_id
+                and gone.school_id = any(\(Set(children.map(\.schoolID)).sorted())) and gone.class_id is null
             left join \(Directory.comingPlaces) coming on coming.person_id = child.id and coming.day <= \(day)
                 and coming.school_id = any(\(Set(children.map(\.schoolID)).sorted())) and coming.class_id is not null
             left join child_ration own on own.person_id = child.id
@@ -84,7 +91,7 @@ extension Eater {
             let others: [String] = [row.ofSubsidy, row.ofClass].compactMap(\.self)
             eaters[row.child] = Eater(
                 rations: [row.own].compactMap(\.self) + row.ofCategories + others, shift: row.shift, grade: grade,
-                covered: row.covered)
+                covered: row.covered, goneFrom: row.goneFrom)
         }
         return eaters
     }
@@ -99,6 +106,7 @@ extension Eater {
         let covered: Set<MealKind>
         let comingClass: UUID?
         let comingSchool: UUID?
+        let goneFrom: Day?
 
         init(row: DatabaseRow) throws {
             child = try row["id"]
@@ -110,6 +118,7 @@ extension Eater {
             covered = try Set((row["covered", as: [String]?.self] ?? []).compactMap(MealKind.init))
             comingClass = try row["coming_class_id"]
             comingSchool = try row["coming_school_id"]
+            goneFrom = try row["gone_from"]
         }
     }
 

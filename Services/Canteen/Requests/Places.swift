@@ -138,7 +138,7 @@ struct Places: Sendable {
         for eater in Set(eaters.values) { mealsOf[eater] = eater.meals(of: served) }
         var all: [Place] = []
         var unserved: [ChildRecord] = []
-        for child in children {
+        for child in children where eaters[child.id]?.isAtSchool(on: day) != false {
             let own = eaters[child.id].flatMap { mealsOf[$0] } ?? []
             if own.isEmpty { unserved.append(child) }
             all += own.map { one in

@@ -63,6 +63,10 @@ import Testing
             PagesTests.isWhole(page)
             #expect(page.body.contains(tick) && !page.body.contains(canteen.timur.text))
             #expect(try await present.get(path).status == .notFound)
+            let family: Places = try await canteen.database.read { tx in
+                try Places(of: Directory.children([canteen.timur], in: tx), school: canteen.school, on: day, in: tx)
+            }
+            #expect(family.pupils.count == 1 && family.all.isEmpty && family.unserved.isEmpty)
             let own: String = "/canteen/classes/\(canteen.ownClass.text)/meals"
             #expect(try await present.get(own + "?day=\(day)").body.contains("в этом классе другие ученики"))
             #expect(try await present.post(own, form).status == .unprocessableContent)
