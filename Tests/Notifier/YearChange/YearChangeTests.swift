@@ -154,6 +154,8 @@ import Testing
             #expect(parts.count == 5 && parts.contains { $0["title"] as? String == "Родители, 8\u{a0}«Б»" })
             let line = "/notifier/schools/\(summer.school.text)/year-change/line"
             #expect(try await director.get(line).body.contains("у прежних семей класса: 1."))
+            let said: String = try await director.get(line).body
+            #expect(said.contains("есть адрес для писем") || said.contains("нет адреса для писем"))
             #expect(try await browsers.of(summer.town.person(.director, of: 1)).get(line).status == .notFound)
             for version: Int64 in [3, 4] {
                 try await summer.place(version)
