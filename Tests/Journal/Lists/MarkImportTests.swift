@@ -103,6 +103,7 @@ import Web
             for said in ["2026/27", "весом 1", "нет урока, не загружается: 17.11", "Чужой Иван", "это 7Б"] {
                 #expect(preview.contains(said), "\(said)")
             }
+            #expect(preview.contains("взят из названия листа"))
             #expect(try await stored() == [])
             try await load("Биология", text, by: head)
             let loaded: [String] = [

@@ -161,7 +161,15 @@ struct MatchedMarks {
 
     private mutating func subject(of grid: MarkGrid, _ index: Int, _ found: GridTitles.Found<String>?) -> String? {
         let key: String = "subject \(titles.origins[index])"
-        let said: String? = answer(key, else: found) { Sentence("The subject %@ is taken from «%@».", $0, $1) }
+        let fileTitle: String = titles.fileTitle
+        let said: String? = answer(key, else: found) { subject, source in
+            guard source.folded == subject.folded else {
+                return Sentence("The subject %@ is taken from «%@».", subject, source)
+            }
+            if source == grid.sheet { return Sentence("The subject %@ is taken from the sheet's name.", subject) }
+            if source == fileTitle { return Sentence("The subject %@ is taken from the file's name.", subject) }
+            return Sentence("The subject %@ is taken from the table's title.", subject)
+        }
         let subject: String = said ?? found?.value ?? ""
         let isNameless: Bool = ["лист", "sheet", "table"].contains(grid.sheet.folded.filter(\.isLetter))
         ask(
