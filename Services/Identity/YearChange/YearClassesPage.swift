@@ -18,7 +18,10 @@ struct YearClassesPage: Page {
         /// Whether the teacher of one of its classes would lead another too.
         let sharesTeacher: Bool
         let isOpen: Bool
+        /// Where the classes go and who leads them, as programs read it.
         let fields: [Field]
+        /// Those of the fields that the reader may fill in.
+        let offered: [Field]
         /// Who will lead each class, for a reader who cannot choose that.
         let leaders: [String]
     }
@@ -73,7 +76,7 @@ struct YearClassesPage: Page {
                 label: visit.tr("%@ becomes", schoolClass.name),
                 hint: YearPlan.lastOfLevel.contains(grade) ? visit.tr("Empty: the class finishes school.") : nil)
         }
-        let teachers: [Field] = mayChoose ? next.map { form.teacherField(of: $0, in: plan, among: staff) } : []
+        let teachers: [Field] = next.map { form.teacherField(of: $0, in: plan, among: staff) }
         let leaders: [String] = (mayChoose ? [] : next).map { name in
             let leader: SchoolTeacher? = staff.first { $0.id == plan.teachers(of: name).first }
             return visit.tr("Class teacher of %@", name) + ": " + (leader?.name.full ?? visit.tr("nobody yet"))
@@ -85,6 +88,7 @@ struct YearClassesPage: Page {
             summary: (steps + next.filter { plan.sources(of: $0).isEmpty }.map(\.compact)).joined(separator: ", "),
             lacksTeacher: next.contains(where: unled.contains),
             sharesTeacher: next.contains(where: plan.sharingClasses.contains),
-            isOpen: names.contains { form.errors[$0] != nil }, fields: destinations + teachers, leaders: leaders)
+            isOpen: names.contains { form.errors[$0] != nil }, fields: destinations + teachers,
+            offered: mayChoose ? destinations + teachers : destinations, leaders: leaders)
     }
 }
