@@ -167,6 +167,8 @@ import Testing
         let text = "ФИО;Инвентарный номер;Вернуть до\nБелова Маша;7701;до весны\nБелова Маша;7702;\n"
         let list = ImportLoans(counter: school.counter, table: NamedRows(try Table(try TableFile(text: text), as: [ImportLoans.kind])))
         let report = try await school.database.transaction { try list.run(in: $0) }
-        #expect(report.bad.map(\.line) == [2] && report.lent == 1 && report.account.guesses.count == 1)
+        #expect(report.bad.map(\.line) == [2] && report.lent == 1)
+        let said: [String] = report.account.guesses.map(\.description)
+        #expect(said.count == 2 && said.joined().contains("no day of lending") && said.joined().contains("day of return"))
     }
 }

@@ -16,7 +16,7 @@ import Testing
         try await school.give("S1", login: "savina")
         try await school.database.transaction { tx in
             try Peer.expectAll(in: tx)
-            try tx.execute("update peer set version = '0.4.0' where service <> 'ledger'")
+            try tx.execute("update peer set version = '0.6.0' where service <> 'ledger'")
             try tx.execute("update peer set waits_for = '{ledger}' where service = 'canteen'")
         }
         let id = try #require(try await school.database.rows("select id from school", as: UUID.self).first)
@@ -25,7 +25,7 @@ import Testing
             let curator = Browser(client)
             _ = try await curator.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             let page = try await curator.get("/identity/versions").body
-            #expect([">0.4.0<", "не обновлена", "ждёт данные"].map { page.ranges(of: $0).count } == [5, 1, 1])
+            #expect([">0.6.0<", "не обновлена", "ждёт данные"].map { page.ranges(of: $0).count } == [5, 1, 1])
 
             _ = try await curator.post(change)
             #expect(try await curator.get(change + "/preview").body.contains("обновит службы: Ledger."))
