@@ -41,6 +41,16 @@ public struct Subscription: Sendable {
     /// The revision at which ``CatchUp`` fetches these states; nil for what is not fetched, such as facts and commands.
     var revision: Int?
     var table: String?
+    /// How long its messages wait for others, to share a transaction with them.
+    var patience: Duration = .zero
+
+    /// Lets these messages wait for others, to share a transaction with them: for what comes in twos and in no hurry.
+    /// A batch does not wait if it is full when it is taken, or holds a kind that is not gathered.
+    public func gathered(for time: Duration) -> Subscription {
+        var patient: Subscription = self
+        patient.patience = time
+        return patient
+    }
 
     /// Fetches all these states once more, as soon as their owner sends them at this revision: for a consumer that begins to store a
     /// further field. Its handler must let a republished state replace a copy of the same version (``VersionRule``).

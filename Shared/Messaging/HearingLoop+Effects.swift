@@ -18,7 +18,7 @@ extension HearingLoop {
         let subscription: Int?
         /// What its subscription reads it as, or why it cannot; nil until it is read.
         private let early: Result<any Sendable, any Error>?
-        private let receivedAt: Date
+        let receivedAt: Date
 
         init(_ delivery: Delivery, hearing: Hearing, receivedAt: Date, decoder: JSONDecoder) {
             self.delivery = delivery

@@ -96,7 +96,8 @@ public final class HearingLoop: Service {
     private func handle(_ inlet: Gathering<Taken>) async {
         await withTaskGroup(of: Void.self) { lanes in
             var busy = 0
-            for await messages in inlet {
+            for await first in inlet {
+                let messages: [Taken] = await gather(first, from: inlet)
                 lanes.addTask { await self.handle(messages) }
                 busy += 1
                 if busy == hearing.lanes {
@@ -105,6 +106,15 @@ public final class HearingLoop: Service {
                 }
             }
         }
+    }
+
+    /// These messages, and what comes while the least patient of them may wait (``Subscription/gathered(for:)``).
+    func gather(_ first: [Taken], from inlet: Gathering<Taken>) async -> [Taken] {
+        let patience: Duration? = first.compactMap(\.subscription).map { hearing.subscriptions[$0].patience }.min()
+        guard let patience, patience > .zero, first.count < hearing.batch else { return first }
+        let waited: Duration = .seconds(max(0, Date().timeIntervalSince(first[0].receivedAt)))
+        if waited < patience { try? await Task.sleep(for: patience - waited) }
+        return first + inlet.takeWaiting(upTo: hearing.batch - first.count)
     }
 
     /// Handles deliveries and acknowledges them. Returns only when each is applied, waits at a level, or is parked; or, on

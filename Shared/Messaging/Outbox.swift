@@ -118,7 +118,7 @@ public struct Outbox: Sendable {
                         with: encoder)))
         }
         let exchange = queue != nil ? "school.republish" : E.self is any Command.Type ? "school.commands" : "school.events"
-        try transaction.execute(
+        try transaction.executeLater(
             """
             insert into outbox (event_id, exchange, routing_key, type, body, correlation_id, partition_key)
             select id, \(prefix + exchange), \(queue ?? key), \(E.name), body, correlation, key

@@ -12,6 +12,7 @@ public final class CommittedChanges: Sendable {
         var noted: Set<UUID> = []
         /// The waiters' callbacks, by the id that they wait for; under nil are those that wait for any change.
         var waiting: [UUID?: [UUID: @Sendable () -> Void]] = [:]
+        var recent: RecentChanges = RecentChanges(at: .now)
     }
 
     /// The maximum number of ids in a notification: it carries 8000 bytes, and an id with its comma takes 37.
@@ -70,13 +71,17 @@ public final class CommittedChanges: Sendable {
 
     private func wake(_ things: [UUID]) {
         let waiting = state.withLock { state in
-            things.flatMap { Array((state.waiting[$0] ?? [:]).values) } + Array((state.waiting[UUID?.none] ?? [:]).values)
+            state.recent.add(things, at: .now)
+            return things.flatMap { Array((state.waiting[$0] ?? [:]).values) } + Array((state.waiting[UUID?.none] ?? [:]).values)
         }
         for wake in waiting { wake() }
     }
 
     private func wakeAll() {
-        let waiting = state.withLock { $0.waiting.values.flatMap(\.values) }
+        let waiting = state.withLock { state in
+            state.recent = RecentChanges(at: .now)
+            return state.waiting.values.flatMap(\.values)
+        }
         for wake in waiting { wake() }
     }
 
@@ -91,6 +96,11 @@ public final class CommittedChanges: Sendable {
         continuation.onTermination = { [weak self] _ in self?.remove(thing, place) }
         if beginsNow { continuation.yield() }
         return stream
+    }
+
+    /// Returns whether a thing may have changed in the last ten seconds. Subscribe first, so that nothing is missed.
+    public func mayHaveJustChanged(_ thing: UUID) -> Bool {
+        state.withLock { $0.recent.mayHold(thing, at: .now) }
     }
 
     /// Returns a waiter for timed waits. Create it before requesting the change, so that a quick one is not missed.

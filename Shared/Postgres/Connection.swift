@@ -12,6 +12,8 @@ final class Connection {
     private static let mostStatements = 256
     /// Bytes of values that surely fit into the buffer of an idle socket (Linux gives it 16 KiB at least).
     private static let mostSentAtOnce = 8192
+    /// Statements of one round trip: neither side has to hold thousands, and one in 64 round trips is left.
+    private static let mostTogether: Int = 64
 
     private let opened: Opening.Opened
     private let handle: OpaquePointer
@@ -25,6 +27,9 @@ final class Connection {
     private var uses = 0
     /// `BEGIN …` and its settings, asked for and not sent yet: they travel together with the first statement.
     private var pendingBegin: [String]?
+    /// Writes that travel with the next statement or with `COMMIT`. All are prepared, and none waits while a statement
+    /// is prepared or forgotten.
+    private var deferred: [Call] = []
     /// What the running read has been answered; nil in any other transaction.
     private(set) var remembered: RememberedAnswers?
     private(set) var isInTransaction = false
@@ -88,16 +93,25 @@ final class Connection {
     func commit() throws {
         defer { statementTimeout = opened.statementTimeout }
         remembered = nil
-        if pendingBegin != nil {
-            pendingBegin = nil
-            return
+        if !deferred.isEmpty {
+            try Task.checkCancellation()
+            // A transaction that was never answered is run again elsewhere, so it must not have been told to commit.
+            if !wasAnswered { try flush() }
         }
+        pendingBegin = nil
         guard isInTransaction else { return }
         try Task.checkCancellation()
-        isInTransaction = false
         // No timeout of the server limits deferred checks, and they grow with what the transaction has done.
-        let timeout = statementTimeout.map { $0 + transactionStart.duration(to: .now) }
-        let result = deadline.within(timeout) { PQexec(handle, "COMMIT") }
+        let timeout = statementTimeout.map { $0 * (deferred.count + 1) + transactionStart.duration(to: .now) }
+        StatementLog.current?.noteRoundTrip()
+        let result: OpaquePointer?
+        if deferred.isEmpty {
+            result = deadline.within(timeout) { PQexec(handle, "COMMIT") }
+        } else {
+            // Behind a write that fails the server skips COMMIT: the transaction stays open, and is rolled back.
+            result = try exchange([], closingWith: "COMMIT", timeout: timeout)
+        }
+        isInTransaction = false
         defer { PQclear(result) }
         try check(result)
         // The server answers ROLLBACK when a statement failed and its error was swallowed.
@@ -110,9 +124,33 @@ final class Connection {
         defer { statementTimeout = opened.statementTimeout }
         remembered = nil
         pendingBegin = nil
+        dropDeferred()
         guard isInTransaction else { return }
         isInTransaction = false
+        // A COMMIT that was refused has ended it.
+        guard PQtransactionStatus(handle) != PQTRANS_IDLE else { return }
+        StatementLog.current?.noteRoundTrip()
         PQclear(execute("ROLLBACK"))
+    }
+
+    // MARK: Deferred writes
+
+    /// Keeps a statement until something else is sent.
+    func runLater(_ sql: SQL) throws {
+        try Task.checkCancellation()
+        if deferred.count == Self.mostTogether { try flush() }
+        let name: String = try prepared(sql).name
+        StatementLog.current?.note(sql)
+        deferred.append(Call(name: name, sql: sql))
+    }
+
+    /// Forgets the writes that were not sent: what they belong to is being undone.
+    func dropDeferred() { deferred = [] }
+
+    private func flush() throws {
+        guard !deferred.isEmpty else { return }
+        StatementLog.current?.noteRoundTrip()
+        PQclear(try exchange([]))
     }
 
     // MARK: Statements
@@ -125,15 +163,15 @@ final class Connection {
         try Task.checkCancellation()
         let statement = try prepared(sql)
         let name = statement.name
-        parameters.fill(sql.values)
-        let question = remembered != nil && statement.isSteady && !isForEffect ? parameters.question(to: name) : nil
+        let mayRemember: Bool = remembered != nil && statement.isSteady && !isForEffect
+        let goesAlone: Bool = pendingBegin == nil && deferred.isEmpty
+        if mayRemember || goesAlone { parameters.fill(sql.values) }
+        let question = mayRemember ? parameters.question(to: name) : nil
         if let question, let known = remembered?.result(of: question) { return try read(known) }
-        StatementLog.current?.note(sql)
+        StatementLog.current?.noteRoundTrip(of: [sql])
         let result: OpaquePointer?
-        if let begin = pendingBegin {
-            pendingBegin = nil
-            isInTransaction = true
-            result = try deadline.within(statementTimeout) { try together(with: begin, name) }
+        if !goesAlone {
+            result = try exchange([Call(name: name, sql: sql)])
         } else {
             let (deadline, timeout) = (deadline, statementTimeout)
             result = parameters.withPointers { count, values, lengths, formats in
@@ -159,7 +197,7 @@ final class Connection {
             PQsendQueryPrepared(handle, known.name, count, values, lengths, formats, 1)
         }
         guard sent == 1 else { throw lost() }
-        StatementLog.current?.note(sql)
+        StatementLog.current?.noteRoundTrip(of: [sql])
         deadline.start(statementTimeout)
         return true
     }
@@ -189,13 +227,10 @@ final class Connection {
     func script(_ text: String) throws {
         // It may change a setting that answers depend on.
         remembered?.forget()
-        if let begin = pendingBegin {
-            pendingBegin = nil
-            isInTransaction = true
-            let result = execute(begin.joined(separator: "; "))
-            defer { PQclear(result) }
-            try check(result)
-        }
+        try flush()
+        if pendingBegin != nil { StatementLog.current?.noteRoundTrip() }
+        try sendWhatWaits()
+        StatementLog.current?.noteRoundTrip()
         let result = execute(text)
         defer { PQclear(result) }
         try check(result)
@@ -203,80 +238,71 @@ final class Connection {
 
     /// Runs many statements in one round trip. The first that fails is the one reported; those after it did not run.
     func pipeline(_ all: [SQL]) throws {
-        // Not all at once: neither side has to hold thousands of statements, and one in 64 round trips is left.
-        var rest = all[...]
-        while !rest.isEmpty {
-            let some = rest.prefix(64)
-            rest = rest.dropFirst(64)
-            try exchange(Array(some))
+        for start in stride(from: 0, to: all.count, by: Self.mostTogether) {
+            try Task.checkCancellation()
+            let some: [SQL] = Array(all[start...].prefix(Self.mostTogether))
+            let calls: [Call] = try some.map { Call(name: try prepared($0).name, sql: $0) }
+            StatementLog.current?.noteRoundTrip(of: some)
+            PQclear(try exchange(calls))
         }
     }
 
-    private func exchange(_ statements: [SQL]) throws {
-        try Task.checkCancellation()
-        let names = try statements.map { try prepared($0).name }
-        if let log = StatementLog.current { statements.forEach(log.note) }
-        let begin = pendingBegin
-        if begin != nil {
-            pendingBegin = nil
-            isInTransaction = true
-        }
-        deadline.start(statementTimeout.map { $0 * statements.count })
+    /// A prepared statement with its values.
+    private struct Call {
+        let name: String
+        let sql: SQL
+    }
+
+    /// Sends `BEGIN` and the deferred writes, if any wait, by themselves.
+    private func sendWhatWaits() throws {
+        if pendingBegin != nil || !deferred.isEmpty { PQclear(try exchange([])) }
+    }
+
+    /// One round trip: `BEGIN` and the deferred writes, if any wait, then these calls, then a closing command.
+    ///
+    /// - Returns: the result of the last of them, which the caller clears.
+    /// - Throws: the first failure, after which nothing has run; ``DeferredFailure`` if it is a deferred write's.
+    private func exchange(
+        _ own: [Call], closingWith last: String? = nil, timeout: Duration? = nil
+    ) throws -> OpaquePointer? {
+        let begin: [String] = pendingBegin ?? []
+        let closing: [String] = last.map { [$0] } ?? []
+        let calls: [Call] = deferred + own
+        let deferredPlaces: Range<Int> = begin.count..<begin.count + deferred.count
+        if pendingBegin != nil { isInTransaction = true }
+        pendingBegin = nil
+        deferred = []
+        deadline.start(timeout ?? statementTimeout.map { $0 * max(1, calls.count) })
         defer { deadline.stop() }
-        guard PQenterPipelineMode(handle) == 1 else { throw lost() }
-        var sent = queue(begin ?? [])
-        for (name, sql) in zip(names, statements) where sent {
-            parameters.fill(sql.values)
-            sent = parameters.withPointers { count, values, lengths, formats in
-                PQsendQueryPrepared(handle, name, count, values, lengths, formats, 1)
-            } == 1
-        }
-        guard sent, PQpipelineSync(handle) == 1 else { throw lost() }
-        var failure: PostgresError?
-        for _ in 0..<statements.count + (begin?.count ?? 0) {
-            while let result = PQgetResult(handle) {
-                if failure == nil { failure = self.failure(of: result) }
-                PQclear(result)
+        // A pipeline that was left open has lost statements: nothing may follow them.
+        guard PQpipelineStatus(handle) == PQ_PIPELINE_OFF, PQenterPipelineMode(handle) == 1,
+            begin.allSatisfy(queue(command:)), calls.allSatisfy(queue(call:)),
+            closing.allSatisfy(queue(command:)), PQpipelineSync(handle) == 1
+        else { throw lost() }
+        var failed: (any Error)?
+        var answer: OpaquePointer?
+        defer { PQclear(answer) }
+        for place in 0..<begin.count + calls.count + closing.count {
+            PQclear(answer)
+            answer = PQgetResult(handle)
+            if failed == nil, let error = answer.map(failure(of:)) ?? lost() {
+                failed = deferredPlaces.contains(place) ? DeferredFailure(cause: error) : error
             }
+            while answer != nil, let further = PQgetResult(handle) { PQclear(further) }
         }
         try endPipeline()
-        if let failure { throw failure }
+        if let failed { throw failed }
+        return answer.take()
     }
 
-    /// Puts commands without values into the open pipeline; false when the connection is lost.
-    private func queue(_ commands: [String]) -> Bool {
-        commands.allSatisfy { PQsendQueryParams(handle, $0, 0, nil, nil, nil, nil, 1) == 1 }
-    }
+    /// Puts a command without values into the open pipeline; false when the connection is lost.
+    private func queue(command: String) -> Bool { PQsendQueryParams(handle, command, 0, nil, nil, nil, nil, 1) == 1 }
 
-    /// Sends `BEGIN` and the first statement of a transaction in one round trip.
-    private func together(with begin: [String], _ name: String) throws -> OpaquePointer? {
-        guard PQenterPipelineMode(handle) == 1, queue(begin),
-            parameters.withPointers({ count, values, lengths, formats in
-                PQsendQueryPrepared(handle, name, count, values, lengths, formats, 1)
-            }) == 1, PQpipelineSync(handle) == 1
-        else { throw lost() }
-        var failed: PostgresError?
-        for _ in begin {
-            while let result = PQgetResult(handle) {
-                failed = failed ?? failure(of: result)
-                PQclear(result)
-            }
-        }
-        var answer: OpaquePointer?
-        while let result = PQgetResult(handle) {
-            if answer == nil { answer = result } else { PQclear(result) }
-        }
-        do {
-            try endPipeline()
-        } catch {
-            PQclear(answer)
-            throw error
-        }
-        if let failed {
-            PQclear(answer)
-            throw failed
-        }
-        return answer
+    private func queue(call: Call) -> Bool {
+        parameters.fill(call.sql.values)
+        return parameters.withPointers { count, values, lengths, formats in
+            PQsendQueryPrepared(handle, call.name, count, values, lengths, formats, 1)
+        } == 1
     }
 
     private func endPipeline() throws {
@@ -320,6 +346,9 @@ final class Connection {
             known.lastUse = uses
             return known
         }
+        // A statement that cannot be prepared must not leave the transaction half begun, and none may be forgotten
+        // while a deferred write needs it.
+        try sendWhatWaits()
         if let outdated = statements[text] {
             forget(text, outdated)
         } else if statements.count >= Self.mostStatements, let oldest = statements.min(by: { $0.value.lastUse < $1.value.lastUse }) {
@@ -328,14 +357,6 @@ final class Connection {
         made += 1
         let name = "s\(made)"
         let types = sql.values.map { type(of: $0).postgresType.oid }
-        if let begin = pendingBegin {
-            // A statement that cannot be prepared must not leave the transaction half begun.
-            pendingBegin = nil
-            isInTransaction = true
-            let result = execute(begin.joined(separator: "; "))
-            defer { PQclear(result) }
-            try check(result)
-        }
         let result = deadline.within(statementTimeout) { PQprepare(handle, name, text, Int32(types.count), types) }
         defer { PQclear(result) }
         try check(result)
@@ -353,6 +374,7 @@ final class Connection {
     /// A password in the form in which the server stores it, so that the password itself never reaches the server's log.
     func verifier(of password: String, for role: String) throws -> String {
         // It asks the server for the algorithm.
+        try flush()
         guard let text = deadline.within(statementTimeout, { PQencryptPasswordConn(handle, password, role, nil) }) else { throw lost() }
         defer { PQfreemem(text) }
         return String(cString: text)

@@ -57,7 +57,7 @@ actor PooledConnection {
             try connection.commit()
         } catch {
             connection.rollBack()
-            throw error
+            throw DeferredFailure.cause(of: error)
         }
         for signal in hooks.signals { signal.fire() }
         for action in hooks.actions { action() }

@@ -24,6 +24,12 @@ final class RememberedAnswers {
         let bytes: [UInt8]
         let ends: [Int]
         let isNull: [Bool]
+
+        /// An array would be hashed byte by byte.
+        func hash(into hasher: inout Hasher) {
+            hasher.combine(statement)
+            bytes.withUnsafeBytes { hasher.combine(bytes: $0) }
+        }
     }
 
     /// Bytes of results that one read holds at most; what does not fit is asked again.

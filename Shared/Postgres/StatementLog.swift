@@ -13,11 +13,16 @@ public final class StatementLog: Sendable {
     @TaskLocal static var current: StatementLog?
 
     private let sent = Mutex<[SQL]>([])
+    private let trips: Atomic<Int> = Atomic(0)
 
     public init() {}
 
     /// The recorded statements with their values, in the order in which they were sent.
     public var statements: [SQL] { sent.withLock { $0 } }
+
+    /// How often the work waited for the server, scripts and `COMMIT` included. What a connection sends only because a
+    /// statement is new to it is not counted.
+    public var roundTrips: Int { trips.load(ordering: .relaxed) }
 
     /// Runs the work and notes what its task and the tasks that it starts send, to whichever database.
     public func noting<T>(isolation: isolated (any Actor)? = #isolation, _ work: () async throws -> T) async rethrows -> T {
@@ -25,4 +30,9 @@ public final class StatementLog: Sendable {
     }
 
     func note(_ statement: SQL) { sent.withLock { $0.append(statement) } }
+
+    func noteRoundTrip(of statements: [SQL] = []) {
+        trips.add(1, ordering: .relaxed)
+        sent.withLock { $0 += statements }
+    }
 }

@@ -24,6 +24,13 @@ public struct Transaction: ~Copyable {
         try connection.run(sql, isForEffect: true) { Rows.touched($0) }
     }
 
+    /// Runs a statement whose result nobody reads, without a round trip of its own: it travels ahead of the next
+    /// statement, or of `COMMIT`. Until then it has locked nothing.
+    ///
+    /// Its failure ends the savepoint or transaction in which it was asked for, and those throw its ``PostgresError``.
+    /// No `catch` of that type within them sees it: use ``execute(_:)`` for a statement whose constraint is caught.
+    public func executeLater(_ sql: SQL) throws { try connection.runLater(sql) }
+
     /// Runs a statement and gives its rows, their columns read as the named types, in order.
     ///
     /// - Throws: ``PostgresError``, or ``RowMismatch`` when a column is of another type or unexpectedly null.
@@ -53,17 +60,28 @@ public struct Transaction: ~Copyable {
 
     /// Runs a part that may fail on its own: its failure undoes what the part did and nothing before it.
     public func savepoint<T>(_ body: () throws -> T) throws -> T {
+        // A script sends the deferred writes first: those of before stay outside, and the part's own inside.
         try connection.script("SAVEPOINT part")
         do {
             let result = try body()
             try connection.script("RELEASE SAVEPOINT part")
             return result
         } catch {
+            connection.dropDeferred()
             // When the connection is gone this fails too, and the first error is the one that says so.
             try? connection.script("ROLLBACK TO SAVEPOINT part; RELEASE SAVEPOINT part")
-            throw error
+            throw DeferredFailure.cause(of: error)
         }
     }
+}
+
+/// The failure of a deferred write, on its way out of the savepoint or transaction that it belongs to. It is thrown at
+/// a later statement, and has a type of its own so that nobody takes it for that statement's.
+struct DeferredFailure: Error {
+    let cause: PostgresError
+
+    /// The error as it is thrown to the outside.
+    static func cause(of error: any Error) -> any Error { (error as? DeferredFailure)?.cause ?? error }
 }
 
 /// Thrown by the closure of a transaction that tried a short way and was refused by the database, which ends the whole transaction. What

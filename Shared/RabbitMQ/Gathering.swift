@@ -92,6 +92,13 @@ public final class Gathering<Item: Sendable>: AsyncSequence, Sendable {
         }
     }
 
+    /// For the reader: what is here now, without waiting.
+    public func takeWaiting(upTo most: Int) -> [Item] {
+        let (taken, writers) = state.withLock { state in (state.take(most), state.freeWriters()) }
+        for writer in writers { writer.continuation.resume() }
+        return taken
+    }
+
     public struct Iterator: AsyncIteratorProtocol {
         let gathering: Gathering
 

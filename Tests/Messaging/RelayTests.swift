@@ -27,6 +27,20 @@ import Testing
         try await school.clean([bells()])
     }
 
+    @Test("a message costs the relay two round trips: one before it leaves, and one after")
+    func roundTrips() async throws {
+        let school = try School()
+        try await school.declare([bells()])
+        let relay: Relay = school.relay()
+        _ = try await relay.carry()
+        try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
+        let log: StatementLog = StatementLog()
+        let carried: Int = try await log.noting { try await relay.carry() }
+        #expect(carried == 1)
+        #expect(log.roundTrips == 2)
+        try await school.clean([bells()])
+    }
+
     @Test("a copy whose network is gone gives up the right to send within seconds, and until then health tells that nobody sends")
     func networkGone() async throws {
         let school = try School()
