@@ -10,6 +10,12 @@ extension Directory {
         from directory_pupil p join directory_class c on c.id = p.class_id where not p.ended)
         """
 
+    /// `person_id, school_id, time_zone`: pupils who have not left; the zone is null while their school is unknown.
+    public static let pupilsWithZones: SQL = """
+        (select p.id as person_id, p.school_id, s.time_zone
+        from directory_pupil p left join directory_school s on s.id = p.school_id where not p.ended)
+        """
+
     /// `person_id, school_id, place_id, from_on, until_on`: each class and group in which a pupil ever learned.
     ///
     /// Both days are included, and either may be null. Ask by person.

@@ -183,6 +183,9 @@ extension Permission {
     /// MS-01, MS-09: what people of a school write to each other, and what it announces. An adult whom a family let in has it about the
     /// children whose messages were opened to him.
     public static let readMessages = Permission("readMessages", topic: .messages, guardians: .granted, pupil: true, everyone: true)
+    /// PO-3: a consent, a vote or a booking about a child. An adult who was only let in to read gives none.
+    public static let answerQuestions: Permission = Permission(
+        "answerQuestions", topic: .messages, guardians: .legalOnly)
     /// ID-30: invite another adult, change what he may see.
     public static let shareAccess = Permission("shareAccess", guardians: .legalOnly)
     /// SC-01: ask to move the child to another class or school.
@@ -352,6 +355,7 @@ extension Permission {
         editMenu, requestClassMeals, confirmClassMeals, watchGate, manageCards, manageDevices, manageTimetable, closePeriods, seeGroups,
         manageGroups, managePeople,
         issueInvitations, inviteNewcomers, administer, seeConsents,
+        answerQuestions,
         askTransfer, confirmTransfers, seeArrivals, setPin, keepContracts, keepParticulars, connectModules,
         seeFamily, seeLooks, mergeAccounts, seeServices, subscribeServices, manageServices, chargeServices,
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,

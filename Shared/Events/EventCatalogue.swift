@@ -33,7 +33,7 @@ public enum EventCatalogue {
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
-                MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self,
+                MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self, TripPaymentChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -60,7 +60,9 @@ public enum EventCatalogue {
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self,
             ]),
-        Publisher(service: "notifier", facts: [DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self]),
+        Publisher(
+            service: "notifier",
+            facts: [DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self, TripPlaceChanged.self]),
     ]
 
     public static let commands: [CommandRoute] = [
@@ -72,7 +74,9 @@ public enum EventCatalogue {
         CommandRoute(
             command: RecordLooks.self, senders: ["identity", "ledger", "canteen", "access", "journal", "notifier"],
             receiver: "identity"),
-        CommandRoute(command: RecordExport.self, senders: ["ledger", "canteen", "access", "journal"], receiver: "identity"),
+        CommandRoute(
+            command: RecordExport.self, senders: ["ledger", "canteen", "access", "journal", "notifier"],
+            receiver: "identity"),
     ]
 
     /// Which facts each service hears, by service. Everyone hears of people and school days through Directory.
@@ -92,7 +96,7 @@ public enum EventCatalogue {
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
                 CompensationChanged.self, CashSaleChanged.self, DebitWarningQueued.self,
-                YearChangeChanged.self,
+                YearChangeChanged.self, TripPlaceChanged.self,
             ]
         ),
         (
@@ -103,13 +107,14 @@ public enum EventCatalogue {
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
                 ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self, PassageChanged.self,
-                YearChangeChanged.self,
+                YearChangeChanged.self, TripPlaceChanged.self,
             ]
         ),
         (
             "access",
             people + [
                 TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self, YearChangeChanged.self,
+                TripPlaceChanged.self,
             ]
         ),
         (
@@ -118,6 +123,7 @@ public enum EventCatalogue {
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
                 CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
+                TripPlaceChanged.self,
             ]
         ),
         (
@@ -136,7 +142,7 @@ public enum EventCatalogue {
                 StudyCertificateReady.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
-                YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self,
+                YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
             ]
         ),
     ]

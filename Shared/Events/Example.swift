@@ -56,6 +56,8 @@ enum Example {
     static let visit = id(90)
     static let silence = id(97)
     static let yearChange = id(190)
+    static let trip: UUID = id(200)
+    static let tripPlace: UUID = id(201)
 
     /// A Friday.
     static let day = Day(daysSince1970: 20_777)

@@ -7,6 +7,7 @@ public enum NamedPaper: String, CaseIterable, Sendable {
     case classBook, subjectPages, archiveVolume, reportCard, report, leaverMarks, studyCertificate, substitutions
     case mealSheet, compensation, payoutOrder
     case refusedRows
+    case tripPapers
 }
 
 /// Asks Identity to write into a school's log that somebody has taken a file of the school's data away (EX-3).
