@@ -76,12 +76,19 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         (left.year, left.month, left.day) < (right.year, right.month, right.day)
     }
 
+    public func hash(into hasher: inout Hasher) { hasher.combine(year << 9 | month << 5 | day) }
+
     public var description: String { iso }
 
     /// `2026-11-20`.
     public var iso: String {
-        let two = { (number: Int) in number < 10 ? "0\(number)" : "\(number)" }
-        return String(repeating: "0", count: max(0, 4 - String(year).count)) + "\(year)-\(two(month))-\(two(day))"
+        let digits: String = String(year)
+        var text: String = String(repeating: "0", count: max(0, 4 - digits.utf8.count)) + digits
+        text += month < 10 ? "-0" : "-"
+        text += String(month)
+        text += day < 10 ? "-0" : "-"
+        text += String(day)
+        return text
     }
 
     /// A day outside ``range`` is read as its nearest end: what was kept or told «until 9999-12-31» still means «for ever».

@@ -38,6 +38,12 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
 
     /// Parses a mark of any scale; nil for any other text, including several marks (`4/3`).
     public init?(_ text: String) {
+        // Nearly every mark is one digit, and comparing it with Russian words is slow.
+        if text.utf8.count == 1 {
+            guard let number = Int(text), (1...5).contains(number) else { return nil }
+            self.init(.five, text, number)
+            return
+        }
         switch text {
         case "зач", "незач", "обр", "уд", "неуд": self.init(.pass, text)
         case "осв", "н/а": self.init(.none, text)
@@ -64,6 +70,7 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
 
     /// A cell without the signs of its marks: `5-` gives `5`, and `4+/3` gives `4/3`. Released fields and events carry this form.
     public static func plain(_ cell: String) -> String {
+        guard cell.utf8.contains(where: { $0 == UInt8(ascii: "+") || $0 == UInt8(ascii: "-") }) else { return cell }
         let letters = Array(cell)
         let kept = letters.indices.filter { index in
             let isBeforeDigit = index + 1 < letters.count && letters[index + 1].isNumber

@@ -35,8 +35,10 @@ public struct Assets: Sendable {
                 path.hasSuffix(".css") ? Data(PlainSheet.text(of: Self.compact(String(decoding: written, as: UTF8.self))).utf8) : written
             let hash = SHA256.hash(data: data).prefix(6).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
             let name = (path as NSString).deletingPathExtension + ".\(hash)." + (path as NSString).pathExtension
-            addresses[path] = "\(prefix)/assets/\(name)"
-            files[name] = Asset(data: data, type: type)
+            // The style sheet of every service and version names a font, so its address has no hash.
+            let served: String = path.hasSuffix(".woff2") ? path : name
+            addresses[path] = "\(prefix)/assets/\(served)"
+            files[served] = Asset(data: data, type: type)
         }
         for (name, file) in sources where Self.isLasting(name) {
             let written = try String(contentsOf: file, encoding: .utf8)
@@ -75,7 +77,7 @@ public struct Assets: Sendable {
 
     private static let types = [
         "css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8", "svg": "image/svg+xml", "png": "image/png",
-        "webmanifest": "application/manifest+json",
+        "webmanifest": "application/manifest+json", "woff2": "font/woff2",
     ]
 
     /// The address of an asset; the plain name for one that does not exist, so that a test finds it.

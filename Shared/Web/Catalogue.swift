@@ -101,7 +101,7 @@ public struct Catalogue: Sendable {
         case .english: form = count == 1 ? one : many
         case .russian: form = plurals[one]?[Self.russianForm(count)] ?? (count == 1 ? one : many)
         }
-        return form.replacing("%d", with: "\(count)")
+        return form.filling("%d") { String(count) }
     }
 
     /// Whether a text has a translation.
@@ -117,17 +117,26 @@ public struct Catalogue: Sendable {
 }
 
 extension String {
-    /// Replaces each `%@` by the next of the values. It looks at bytes: a search by characters costs a page more than its drawing.
+    /// Replaces each `%@` by the next of the values.
     func filled(_ values: [any CustomStringConvertible]) -> String {
         guard !values.isEmpty else { return self }
-        var (text, next, begin, place) = ("", 0, utf8.startIndex, utf8.startIndex)
-        while let percent = utf8[place...].firstIndex(of: UInt8(ascii: "%")) {
-            place = utf8.index(after: percent)
-            guard place < utf8.endIndex, utf8[place] == UInt8(ascii: "@") else { continue }
-            text += self[begin..<percent]
-            text += next < values.count ? values[next].description : ""
-            next += 1
-            place = utf8.index(after: place)
+        var remaining: ArraySlice<any CustomStringConvertible> = values[...]
+        return filling("%@") { remaining.popFirst()?.description ?? "" }
+    }
+
+    /// Replaces each occurrence of an ASCII placeholder.
+    /// It looks at bytes: a search by characters costs a page more than its drawing.
+    func filling(_ placeholder: String, with value: () -> String) -> String {
+        guard let first = placeholder.utf8.first else { return self }
+        var text: String = ""
+        var begin: Index = utf8.startIndex
+        var place: Index = begin
+        while let found = utf8[place...].firstIndex(of: first) {
+            place = utf8.index(after: found)
+            guard utf8[found...].starts(with: placeholder.utf8) else { continue }
+            text += self[begin..<found]
+            text += value()
+            place = utf8.index(found, offsetBy: placeholder.utf8.count)
             begin = place
         }
         return text + self[begin...]

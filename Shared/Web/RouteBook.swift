@@ -1,6 +1,6 @@
 public import Directory
 public import Events
-public import Foundation
+import Foundation
 public import HTTPTypes
 public import Postgres
 
@@ -30,7 +30,7 @@ public struct RouteBook: Sendable {
         /// Anybody: signing in, one-click unsubscribing.
         case open
         /// A till or terminal with a key of its own, which this finds by the key it presents.
-        case device(@Sendable (String, borrowing Transaction) throws -> UUID?)
+        case device(@Sendable (String) async throws -> PresentedDevice?)
         /// A pupil at a registered terminal, by a ``KioskToken``: these routes and no others.
         case kiosk
     }
@@ -159,7 +159,7 @@ public struct RouteBook: Sendable {
     /// A route for devices that present `Authorization: Bearer <key>`.
     public mutating func device(
         _ method: HTTPRequest.Method = .post, _ path: String,
-        _ find: @escaping @Sendable (_ key: String, borrowing Transaction) throws -> UUID?,
+        _ find: @escaping @Sendable (_ key: String) async throws -> PresentedDevice?,
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
         add(method, path, .device(find), nil, act)

@@ -16,6 +16,7 @@ public enum Routes {
         fragment: String? = nil
     ) -> String {
         var address: [UInt8] = []
+        address.reserveCapacity(192)
         var remaining = values[...]
         var isInParameter = false
         route.withUTF8Buffer { bytes in
@@ -53,7 +54,10 @@ public enum Routes {
             switch Unicode.Scalar(byte) {
             case "a"..."z", "A"..."Z", "0"..."9", "-", ".", "_", "~", ":", ",": address.append(byte)
             case "/" where keepingSlashes: address.append(byte)
-            default: address += [UInt8(ascii: "%"), hexadecimalDigits[Int(byte >> 4)], hexadecimalDigits[Int(byte & 15)]]
+            default:
+                address.append(UInt8(ascii: "%"))
+                address.append(hexadecimalDigits[Int(byte >> 4)])
+                address.append(hexadecimalDigits[Int(byte & 15)])
             }
         }
     }

@@ -30,7 +30,7 @@ public struct Visit: Sendable {
     /// Where the request came from, as the proxy says.
     public let address: String
     /// The till or terminal that presented its key, on routes for devices.
-    public let device: UUID?
+    public let device: PresentedDevice?
 
     /// The pupil at a terminal, on routes of the door `kiosk`.
     public var guest: KioskGuest? = nil

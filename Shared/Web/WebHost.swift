@@ -181,7 +181,7 @@ public struct WebHost: Sendable {
                 outside = outline(request, parameters, now, isProgram: true)
                 visit = outside
                 let key = request.headers[.authorization].flatMap { $0.hasPrefix("Bearer ") ? String($0.dropFirst(7)) : nil }
-                guard let key, let device = try await database.read({ try find(key, $0) }) else {
+                guard let key, let device = try await find(key) else {
                     throw Problem(.unauthorized, "This device is not known")
                 }
                 visit = outline(request, parameters, now, body: body, device: device, isProgram: true)
@@ -306,7 +306,7 @@ public struct WebHost: Sendable {
 
     private func outline(
         _ request: Request, _ parameters: Parameters, _ now: Date, token: SessionToken? = nil, body: Sent = Sent(),
-        device: UUID? = nil, isProgram: Bool = false, subject: Subject = .oneself, zone: SchoolZone? = nil,
+        device: PresentedDevice? = nil, isProgram: Bool = false, subject: Subject = .oneself, zone: SchoolZone? = nil,
         schools: [SchoolRecord] = [], guest: KioskGuest? = nil
     ) -> Visit {
         let path = request.uri.path

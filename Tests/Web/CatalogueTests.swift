@@ -76,6 +76,8 @@ import Testing
         #expect("%@ of %@".filled(["1", 2]) == "1 of 2")
         #expect("100 % and %@".filled(["%@"]) == "100 % and %@")
         #expect("%@ %@".filled(["a"]) == "a ")
+        let filled: String = "{ряд} {row}-{{row}{ro".filling("{row}") { "я" }
+        #expect(filled == "{ряд} я-{я{ro")
     }
 
     @Test("untranslated texts of templates and sources are found, whatever stands in them") func check() throws {

@@ -76,7 +76,8 @@ private final class Kept<Value: Sendable>: Sendable {
             visit.looks(at: child)
             return Hello(heading: "found")
         }
-        book.device(.post, "/test/device", { key, _ in key == "right" ? UUID() : nil }) { _ in .json(["ok": true]) }
+        let till: PresentedDevice = PresentedDevice(id: UUID(), schoolID: UUID(), name: "Буфет")
+        book.device(.post, "/test/device", { key in key == "right" ? till : nil }) { _ in .json(["ok": true]) }
         book.page("/test/children/{child}/note/{note}", .seeDiary, about: .child(parameter: "child")) { visit -> Hello in
             _ = try visit.uuid("note")
             throw Problem.notFound
@@ -91,7 +92,7 @@ private final class Kept<Value: Sendable>: Sendable {
                 continuation.finish()
             }
         }
-        book.device(.post, "/test/nobody", { _, _ in UUID() }) { _ in throw Problem(.notFound, "Nobody has this card") }
+        book.device(.post, "/test/nobody", { _ in till }) { _ in throw Problem(.notFound, "Nobody has this card") }
         book.open(.get, "/test/open") { .page(Hello(heading: $0.isSignedIn ? "in" : "out")) }
         let router = Router()
         let looked = looked

@@ -41,7 +41,7 @@ private struct MealPage: Page {
         book.page("/test/children/{child}/meals/{day}", .seeMeals, about: .child(parameter: "child")) { _ -> MealPage in throw Problem.notFound }
         book.post("/test/children/{child}/limit", .setLimit, about: .child(parameter: "child")) { _ in .noContent }
         book.open(.get, "/test/sign-in") { _ in .noContent }
-        book.device(.post, "/test/sales", { _, _ in nil }) { _ in .noContent }
+        book.device(.post, "/test/sales", { _ in nil }) { _ in .noContent }
         book.live("/test/live", .seeHome, about: .oneself) { _ in AsyncStream { $0.finish() } }
         let document = try document(book)
         #expect(at(document, "openapi") as? String == "3.1.0")

@@ -91,7 +91,7 @@ extension Input {
 
     /// The input of one row of a table: `price-{row}` becomes `price-3`.
     public func row(_ key: some CustomStringConvertible) -> Input {
-        changed { $0.definition.name = name.replacing(InputDefinition.row, with: key.description) }
+        changed { $0.definition.name = name.filling(InputDefinition.row) { key.description } }
     }
 
     /// Takes only the values for which `isRight` holds.

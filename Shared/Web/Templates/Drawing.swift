@@ -110,7 +110,8 @@ struct Drawing {
         guard isEscaped else { return output.append(contentsOf: text.utf8) }
         text.withUTF8 { bytes in
             var plain = bytes.startIndex
-            for place in bytes.indices {
+            // No sign that needs escaping comes after «>», and all letters do.
+            for place in bytes.indices where bytes[place] <= UInt8(ascii: ">") {
                 guard let sign = Self.signs[Int(bytes[place])] else { continue }
                 output.append(contentsOf: bytes[plain..<place])
                 output.append(contentsOf: sign)

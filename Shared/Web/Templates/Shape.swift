@@ -32,10 +32,11 @@ final class Shape: @unchecked Sendable {
 
     fileprivate(set) var kind = Kind.other
     fileprivate(set) var printed: (UnsafeRawPointer) -> String = { _ in "" }
-    /// The type's fields, by the number of their key.
-    fileprivate var fields: [Int: Field] = [:]
+    /// The numbers of the keys of ``fields``. A type has so few that looking through them is quicker than hashing.
+    fileprivate var keys: [Int] = []
+    fileprivate var fields: [Field] = []
 
-    func field(_ key: FieldKey) -> Field? { fields[key.number] }
+    func field(_ key: FieldKey) -> Field? { keys.firstIndex(of: key.number).map { fields[$0] } }
 
     private static let known = Mutex<[ObjectIdentifier: Shape]>([:])
 
@@ -70,6 +71,7 @@ private struct ShapeBuilder {
         switch type {
         case is String.Type: shape.kind = .text
         case is Bool.Type: shape.kind = .flag
+        case is Int.Type: shape.printed = { String($0.assumingMemoryBound(to: Int.self).pointee) }
         // As it stands in every address and anchor of ours.
         case is UUID.Type: shape.printed = { $0.assumingMemoryBound(to: UUID.self).pointee.text }
         case let holder as any HolderOfOthers.Type: shape.kind = holder.kind(&self)
@@ -94,7 +96,9 @@ private struct ShapeBuilder {
         guard !fields.isEmpty else { return }
         shape.kind = .record
         for field in fields {
-            shape.fields[FieldKey(field.name).number] = Shape.Field(offset: field.offset, shape: open(field.type))
+            let inner: Shape = open(field.type)
+            shape.keys.append(FieldKey(field.name).number)
+            shape.fields.append(Shape.Field(offset: field.offset, shape: inner))
         }
     }
 

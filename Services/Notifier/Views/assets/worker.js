@@ -266,7 +266,7 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     } else if (request.method === "GET") {
       const name = assetName(pathname);
       if (name) event.respondWith(file(request, name));
-      else if (pathname.startsWith("/fonts/")) event.respondWith(file(request, pathname));
+      else if (request.destination === "font") event.respondWith(file(request, pathname));
       else if (request.mode === "navigate" && pathname === rollCallPage) event.respondWith(rollCallFirst(event));
       else if (request.mode === "navigate" || request.headers.get("accept")?.includes("text/html")) event.respondWith(page(event));
     }
