@@ -63,6 +63,14 @@ struct JudgedReading {
         }
     }
 
+    /// The reading of somebody who went through, as `Stretch` reads it from its row.
+    var touch: Touch {
+        Touch(
+            id: .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id,
+            key: reading.key, time: occurredAt, receivedAt: receivedAt, direction: direction,
+            isTimeRepaired: clock.isRepaired)
+    }
+
     /// What the guard is shown: the gate stayed shut, or let through a card that does not open.
     var refusal: Refusal? {
         guard outcome == .refused || outcome == .unknownCard else { return nil }

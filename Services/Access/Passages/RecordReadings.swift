@@ -76,7 +76,7 @@ struct RecordReadings {
             switch one.outcome {
             case .passage:
                 touches += 1
-                if let person = one.person { settling.add(person, at: one.occurredAt) }
+                if let person = one.person { settling.add(one.touch, of: person, at: one.device.place) }
             case .unknownCard: result.unknownCards += 1
             case .refused: result.refused += 1
             case .abandoned: result.abandoned += 1

@@ -9,12 +9,16 @@ import Postgres
 ///
 /// It reads the minutes around what is new,
 /// and goes on only where a double swipe or an inferred direction leads further.
+/// Swipes that are a person's latest, with no other in the minute before, need only his presence.
 struct SettlePassages {
     /// For an imported log: the school's today. Earlier passages are published as history, which notifies nobody.
     var today: Day?
     /// The schools' time zones that the caller knows; others are looked up.
     var zones: [UUID: SchoolZone] = [:]
     private var spans: [UUID: ClosedRange<Date>] = [:]
+    /// The swipes that this transaction has stored, by person, and the places of their devices.
+    private var newTouches: [UUID: [Touch]] = [:]
+    private var places: [UUID: String] = [:]
 
     /// The longest stay without a swipe; a passage does not decide the direction of one that is later than this.
     private static let longestStay: TimeInterval = 25 * 3600
@@ -32,6 +36,13 @@ struct SettlePassages {
         spans[person] = spans[person].map { min($0.lowerBound, from)...max($0.upperBound, until) } ?? from...until
     }
 
+    /// Marks a person's passages for recomputing around a swipe that has just been stored.
+    mutating func add(_ touch: Touch, of person: UUID, at place: String) {
+        add(person, at: touch.time)
+        newTouches[person, default: []].append(touch)
+        places[touch.deviceID] = place
+    }
+
     /// What one pass over the stretches has found to write.
     private struct Writes {
         var new: [Passage] = []
@@ -47,9 +58,12 @@ struct SettlePassages {
         var way = WayThrough(zones: zones)
         var added = [Passage]()
         var (present, guards) = try Presence.locked(of: Set(spans.keys), in: tx)
+        var latest: [UUID: Stretch] = try Stretch.latest(newTouches, within: spans, places, after: present, in: tx)
         while !spans.isEmpty {
-            let stretches = try Stretch.all(spans, in: tx)
-            let schools = Set(stretches.values.flatMap { $0.touches.map(\.schoolID) + [$0.before?.schoolID].compactMap(\.self) })
+            let others: [UUID: Stretch] = try Stretch.all(spans.filter { latest[$0.key] == nil }, in: tx)
+            let stretches = others.merging(latest) { read, _ in read }
+            latest = [:]
+            let schools = Set(stretches.values.flatMap { $0.touches.map(\.schoolID) + [$0.lastStep?.schoolID].compactMap(\.self) })
             for school in schools where way.zones[school] == nil { way.zones[school] = try Directory.zone(of: school, in: tx) }
             var writes = Writes()
             spans = [:]
@@ -75,13 +89,10 @@ struct SettlePassages {
     private func settle(_ person: UUID, _ stretch: Stretch, _ way: WayThrough, _ known: Presence?, into writes: inout Writes)
         -> ClosedRange<Date>?
     {
-        let before = stretch.before.flatMap { one in
-            one.direction.map { WayThrough.Step(schoolID: one.schoolID, direction: $0, time: one.occurredAt) }
-        }
         var last = stretch.before
         var left = stretch.passages
         var isDifferent = false
-        for crossing in way.crossings(of: stretch.touches, after: before) {
+        for crossing in way.crossings(of: stretch.touches, after: stretch.lastStep) {
             let stored = left.removeValue(forKey: crossing.named.id)
             let isRuled = crossing.named.ruling != nil
             for touch in crossing.touches {

@@ -16,6 +16,8 @@ struct Stretch {
     /// The nearest passage before the stretch; `after` is the nearest after it.
     private(set) var before: Passage?
     private(set) var after: Passage?
+    /// Where the passage before the stretch left the person.
+    private(set) var lastStep: WayThrough.Step?
     /// Whether a double swipe may cross the span's border, so that a wider stretch must be read.
     private(set) var isOpen = false
 
@@ -24,6 +26,7 @@ struct Stretch {
 
     /// Reads the stretches of many people with three statements, and one more if a guard has corrected anything.
     static func all(_ spans: [UUID: ClosedRange<Date>], in tx: borrowing Transaction) throws -> [UUID: Stretch] {
+        guard !spans.isEmpty else { return [:] }
         var all = spans.mapValues { Stretch(span: $0) }
         let asked = all.map { (person: $0.key, reach: $0.value.reach) }
         // A school's day is within one of the day in Greenwich.
@@ -39,6 +42,39 @@ struct Stretch {
         stored += try Passage.these(Array(Set(corrections.keys).subtracting(stored.map(\.id))), in: tx)
         for (person, passages) in Dictionary(grouping: stored, by: \.personID) { all[person]?.add(passages, corrections) }
         return all
+    }
+
+    /// Returns the stretches that hold nothing but new swipes, and after which nothing is known; by one statement.
+    ///
+    /// - Parameters:
+    ///   - touches: the swipes that this transaction has stored, by person.
+    ///   - present: read while the people's rows are held.
+    static func latest(
+        _ touches: [UUID: [Touch]], within spans: [UUID: ClosedRange<Date>], _ places: [UUID: String],
+        after present: [UUID: Presence], in tx: borrowing Transaction
+    ) throws -> [UUID: Stretch] {
+        let candidates: [(person: UUID, stretch: Stretch)] = touches.compactMap { person, touches in
+            guard let span = spans[person], let known = present[person] else { return nil }
+            let step = WayThrough.Step(
+                schoolID: known.schoolID, direction: known.isInside ? .entered : .left, time: known.since)
+            let outcomes = Dictionary(touches.map { ($0.id, "passage") }) { first, _ in first }
+            let stretch = Stretch(span: span, touches: touches, outcomes: outcomes, places: places, lastStep: step)
+            return known.since < stretch.reach.lowerBound ? (person, stretch) : nil
+        }
+        guard !candidates.isEmpty else { return [:] }
+        // A double swipe, and one whose passage a guard has taken back, may be later than the last passage.
+        let crowded: [UUID] = try tx.rows(
+            """
+            select w.person
+            from unnest(\(candidates.map(\.person)), \(candidates.map(\.stretch.reach.lowerBound)),
+                \(candidates.map(\.stretch.touches.count))) as w (person, from_at, new)
+            where exists (
+                select from reading where person_id = w.person and occurred_at >= w.from_at
+                order by occurred_at offset w.new)
+            """, as: UUID.self)
+        var found: [UUID: Stretch] = Dictionary(uniqueKeysWithValues: candidates)
+        for person in crowded { found[person] = nil }
+        return found
     }
 
     private static func readTouches(within windows: SQL, into all: inout [UUID: Stretch], in tx: borrowing Transaction) throws {
@@ -93,7 +129,10 @@ struct Stretch {
             guard let direction = passage.direction else { continue }
             let time = passage.occurredAt
             let correction = corrections[passage.id]
-            if !passage.isEnded, time < reach.lowerBound { before = passage }
+            if !passage.isEnded, time < reach.lowerBound {
+                before = passage
+                lastStep = WayThrough.Step(schoolID: passage.schoolID, direction: direction, time: time)
+            }
             if !passage.isEnded, time > reach.upperBound, after == nil { after = passage }
             let ruling = Touch.Ruling(
                 direction: direction, time: time, isTakenBack: passage.isEnded, touched: correction?.touched ?? time...time,

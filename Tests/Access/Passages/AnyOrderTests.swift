@@ -60,8 +60,10 @@ import Testing
         return marks.values.sorted { $0.second < $1.second }
     }
 
-    @Test("BY-09: passages, presence and what others are told are the model's, whatever is reordered, batched and repeated")
-    func anyOrder() async throws {
+    @Test(
+        "BY-09: passages, presence and what others are told are the model's, whatever is reordered, batched and repeated",
+        arguments: [100, 10])
+    func anyOrder(percentLate: Int) async throws {
         let school = UUID.v7()
         let outbox = outbox
         try await database.transaction { tx in
@@ -75,6 +77,10 @@ import Testing
         let lives = (0..<25).flatMap { _ in repeatElement(Self.life(&dice), count: 3) }.map { (person: dice.uuid(), touches: $0) }
         var arrivals = lives.flatMap { person, touches in touches.map { arrival($0, of: person) } }
         arrivals = (arrivals + dice.some(of: arrivals, percent: 20)).shuffled(using: &dice)
+        // The last of the list comes first. What is not late comes in the order of its times.
+        arrivals = arrivals.map { one in
+            (one, dice.chance(percentLate) ? start + Double(dice.below(5 * 86_400)) : one.reading.deviceTime ?? now)
+        }.sorted { $0.1 > $1.1 }.map(\.0)
         while !arrivals.isEmpty {
             let batch = RecordReadings(arrivals: arrivals.suffix(1 + dice.below(60)))
             arrivals.removeLast(batch.arrivals.count)
@@ -95,7 +101,8 @@ import Testing
         }
         #expect(heard.count == stored.count)
         #expect(try await database.rows("select count(*) from reading where outcome = 'passage'", as: Int.self) == [stored.count])
-        #expect(try await database.rows("select count(*) > 0 from ended_passage", as: Bool.self) == [true], "some were merged late")
+        let merged = try await database.rows("select count(*) > 0 from ended_passage", as: Bool.self)
+        #expect(merged == [true] || percentLate < 100, "some were merged late")
     }
 
     private func mark(_ time: Date, _ place: String, _ isIn: Bool) -> Mark {
