@@ -47,6 +47,7 @@ enum WhatIsKept {
             }, .deleted),
         KeptTable("library_leaver", about: ["person_id"], .deleted),
         KeptTable("leave_permission", about: ["person_id"], merely: ["given_by", "withdrawn_by"], .deleted),
+        KeptTable("trip_place", about: ["person_id"], .deleted),
         KeptTable("noted_absence", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("fire_mode", about: [], merely: ["started_by", "ended_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("wardrobe_coat", about: ["person_id"], .deleted),

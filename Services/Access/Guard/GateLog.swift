@@ -64,13 +64,32 @@ struct GateLog: Sendable {
             refusals = "\(wanted) and (t.person_id = any(\(people)) or t.card = any(\(cards)))"
         }
         if isRefusalsOnly { passages = "\(passages) and false" }
-        let older: SQL = before.map { "(occurred_at, id) < (select occurred_at, id from entry where id = \($0) limit 1)" } ?? "true"
+        let older: SQL =
+            before.map { cursor in
+                """
+                (occurred_at, id) < (
+                    select occurred_at, id from passage t where id = \(cursor) and \(passages)
+                    union all select occurred_at, id from ended_passage t where id = \(cursor) and \(passages)
+                    union all select occurred_at, id from refusal t where id = \(cursor) and \(refusals)
+                    limit 1)
+                """
+            } ?? "true"
+        // A search has no day, so each person's passages are read from the newest, and only as many as a page holds.
+        let standing: SQL =
+            search.map { search in
+                """
+                unnest(\(Array(Set(search.people.map(\.id))))::uuid[]) as sought (person) cross join lateral (
+                    select * from passage t where t.person_id = sought.person and \(wanted) and \(!isRefusalsOnly)
+                        and \(older)
+                    order by t.day desc, t.occurred_at desc, t.id desc limit \(limit)) t
+                """
+            } ?? "passage t where \(passages)"
         return try tx.records(
             """
             with entry as (
                 select id, occurred_at, person_id, device_id, direction, false as is_taken_back, is_corrected, null::text as card,
                     null::text as reason, false as was_let_through
-                from passage t where \(passages)
+                from \(standing)
                 union all
                 select id, occurred_at, person_id, device_id, direction, true, true, null, null, false
                 from ended_passage t where \(passages) and is_corrected

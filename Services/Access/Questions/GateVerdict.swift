@@ -4,7 +4,7 @@ import Web
 /// What a gate is told about a card, and why.
 enum GateVerdict: Sendable, Equatable {
     case admitted
-    /// A young pupil leaves early by a permission or a note of absence.
+    /// A young pupil leaves early by a permission, a note of absence or with a trip.
     case permitted
     case fireMode
     /// The card does not open, but this is the way out.

@@ -5,7 +5,7 @@ import Logging
 import Postgres
 import Service
 
-/// Deletes permissions to leave early after their term, and the copies of past lessons and notes of absence.
+/// Deletes permissions to leave early after their term, and the copies of past lessons, notes of absence and trips.
 struct SweepEarlyLeave: RepeatedWork {
     static let name = "old permissions to leave early"
 
@@ -33,6 +33,7 @@ struct SweepEarlyLeave: RepeatedWork {
         let today = SchoolZone.moscow.day(of: now)
         var count = try await database.execute("delete from class_hours where day < \(today - Self.copyDays)")
         count += try await database.execute("delete from noted_absence where until_on < \(today - Self.copyDays)")
+        count += try await database.execute("delete from trip_place where until_on < \(today - Self.copyDays)")
         if let permissionDays { count += try await database.execute("delete from leave_permission where day < \(today - permissionDays)") }
         return count
     }

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
@@ -86,6 +87,34 @@ import Testing
             #expect(try await isHeld(at: "11:00"))
             try await site.publishNote(.v7(), version: 1, first: nil, last: nil)
             #expect(try await site.verdict("out", at: "9:10") == .permitted)
+        }
+    }
+
+    @Test("A trip lets its pupils out at its hours while they go, and the guard sees why") func trips() async throws {
+        try await school.story { [self] client in
+            try await useRule()
+            let id: UUID = .v7()
+            let leaves: TimeOfDay = try #require(TimeOfDay("10:00"))
+            func hear(_ version: Int64, from: Day, ended: Bool = false) async throws {
+                let place = TripPlaceChanged(
+                    placeID: id, version: version, tripID: id, schoolID: school.school, personID: school.masha,
+                    title: "Планетарий", destination: "", from: from, until: school.today, leavesAt: leaves,
+                    returnsAt: leaves.adding(minutes: 90), owed: .zero, cancelsMeals: false, leaderID: id, at: Date(),
+                    ended: ended)
+                try await site.database.transaction { try TripPlace.store(Received(place), in: $0) }
+            }
+            try await hear(1, from: school.today)
+            var held: [Bool] = []
+            for time in ["9:44", "9:45", "11:30", "11:31"] { held.append(try await isHeld(at: time)) }
+            #expect(held == [true, false, false, true])
+            try await hear(3, from: school.today, ended: true)
+            try await hear(2, from: school.today)
+            #expect(try await isHeld(at: "10:00"))
+            try await hear(4, from: school.today - 1)
+            #expect(try await site.verdict("out", at: "9:10") == .permitted)
+            try await site.setRule(lastGrade: nil)
+            let seen: String = try await school.browser(client, school.gateGuard).get(schoolPath).body
+            #expect(seen.contains("Белова Маша") && seen.contains("«Планетарий», с согласия родителей"))
         }
     }
 

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A line of the partial `early-leave/permissions`: one permission, or one note of absence that lets a pupil out.
+/// A line of the partial `early-leave/permissions`: a permission, a note of absence or a trip that lets pupils out.
 struct PermissionRow: Encodable, Sendable, Equatable {
     struct Withdrawal: Encodable, Sendable, Equatable {
         let action: String
@@ -13,7 +13,7 @@ struct PermissionRow: Encodable, Sendable, Equatable {
 
     let who: String
     let when: String
-    /// Who gave the permission, or that it comes from a note of absence.
+    /// Who gave the permission, or that it comes from a note of absence or a trip.
     let source: String
     /// The pupils' names, for a permission given to several.
     var names: String?
@@ -71,6 +71,29 @@ extension PermissionRow {
                 when = last == first ? visit.tr("today for lesson %@", first) : visit.tr("today for lessons %@ to %@", first, last)
             }
             return PermissionRow(who: withClass(name(pupil), of: pupil), when: when, source: visit.tr("by a parent's note of absence"))
+        }
+    }
+
+    /// A row for each of today's trips and each class of these pupils that goes on it.
+    static func trips(_ places: [TripPlace], of pupils: [ChildRecord], for visit: Visit) -> [PermissionRow] {
+        var shown: Set<UUID> = []
+        return places.filter { shown.insert($0.tripID).inserted }.flatMap { trip -> [PermissionRow] in
+            let going: Set<UUID> = Set(places.filter { $0.tripID == trip.tripID }.map(\.personID))
+            let all: [ChildRecord] = pupils.filter { going.contains($0.id) }
+            let when: String =
+                trip.from == trip.until
+                ? visit.tr("today from %@ to %@", trip.leavesAt.text, trip.returnsAt.text)
+                : "\(visit.format.date(trip.from)), \(trip.leavesAt.text) – "
+                    + "\(visit.format.date(trip.until)), \(trip.returnsAt.text)"
+            var classes: Set<UUID?> = []
+            return all.filter { classes.insert($0.classID).inserted }.map { first in
+                let own: [ChildRecord] = all.filter { $0.classID == first.classID }
+                let who: String = own.count == 1 ? name(first) : visit.trn(own.count, "%d pupil", "%d pupils")
+                return PermissionRow(
+                    who: withClass(who, of: first), when: when,
+                    source: visit.tr("«%@», with the parents' consent", trip.title),
+                    names: own.count == 1 ? nil : own.map(name).joined(separator: ", "))
+            }
         }
     }
 

@@ -78,7 +78,9 @@ extension PermissionsPage {
             var page = PermissionsPage(
                 form, section: "early-leave", subject: schoolClass.name.description,
                 enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) : nil,
-                permissions: try PermissionRow.notes(at: school, of: pupils, for: visit, in: tx) + rows,
+                permissions: try PermissionRow.trips(
+                    TripPlace.of(school: school, on: visit.today, in: tx), of: pupils, for: visit)
+                    + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx) + rows,
                 giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
             page.overruled = try PermissionRow.overruled(of: pupils, for: visit, in: tx)
             if own.count > 1 { page.classes = links(to: own, current: id, for: visit) }

@@ -21,10 +21,20 @@ struct PupilsDay: Sendable, Equatable {
         func covers(_ lesson: Lesson) -> Bool { (first ?? .min) <= lesson.number && lesson.number <= (last ?? .max) }
     }
 
+    /// The hours of a trip on this day; nil where it begins on an earlier day or ends on a later one.
+    struct Trip: Codable, Sendable, Equatable {
+        var leaves: TimeOfDay?
+        var returns: TimeOfDay?
+
+        func letsOut(at time: TimeOfDay) -> Bool {
+            (leaves ?? time).adding(minutes: -TripPlace.minutesToGather) <= time && time <= returns ?? time
+        }
+    }
+
     enum Exit: Sendable, Equatable {
         /// The pupil's lessons are over, or begin much later.
         case free
-        /// The pupil may leave by a permission, or by a parent's note.
+        /// The pupil may leave by a permission, by a parent's note, or with a trip.
         case permitted
         case held
     }
@@ -37,12 +47,14 @@ struct PupilsDay: Sendable, Equatable {
     var absences: [Absence] = []
     /// The earliest time from which a permission lets the pupil leave.
     var permittedFrom: TimeOfDay?
+    var trips: [Trip] = []
 
     func exit(at time: TimeOfDay) -> Exit {
         guard let first = lessons.map(\.starts).min(), time >= first.adding(minutes: -Self.minutesBeforeLessons),
             let next = lessons.filter({ time < $0.ends }).min(by: { $0.starts < $1.starts })
         else { return .free }
         if let permittedFrom, permittedFrom <= time { return .permitted }
+        if trips.contains(where: { $0.letsOut(at: time) }) { return .permitted }
         return absences.contains { $0.covers(next) } ? .permitted : .held
     }
 
@@ -57,7 +69,13 @@ struct PupilsDay: Sendable, Equatable {
                 where l.person_id = p.person_id and l.day = h.day and l.class_id = p.class_id and l.withdrawn_at is null) as permitted_from,
                 (select jsonb_agg(jsonb_build_object('first', n.first_lesson, 'last', n.last_lesson)) from noted_absence n
                 where n.person_id = p.person_id and n.school_id = h.school_id and h.day between n.from_on and n.until_on
-                    and not n.ended) as absences
+                    and not n.ended) as absences,
+                (select jsonb_agg(jsonb_build_object(
+                    'leaves', case when t.from_on = h.day then to_char(t.leaves_at, 'HH24:MI') end,
+                    'returns', case when t.until_on = h.day then to_char(t.returns_at, 'HH24:MI') end))
+                from trip_place t
+                where t.person_id = p.person_id and t.school_id = h.school_id and h.day between t.from_on and t.until_on
+                    and not t.ended) as trips
             from \(Directory.pupilsInClasses) p
             join early_leave_rule r on r.school_id = \(school) and p.grade <= r.last_grade
             join class_hours h on h.class_id = p.class_id and h.day = \(day) and h.school_id = r.school_id
@@ -66,7 +84,7 @@ struct PupilsDay: Sendable, Equatable {
         ) { row in
             try PupilsDay(
                 lessons: row["lessons", as: JSON<[Lesson]>.self].value, absences: row["absences", as: JSON<[Absence]>?.self]?.value ?? [],
-                permittedFrom: row["permitted_from"])
+                permittedFrom: row["permitted_from"], trips: row["trips", as: JSON<[Trip]>?.self]?.value ?? [])
         }
         guard var own = found.first else { return nil }
         if own.lessons.contains(where: { $0.groupID != nil }) {

@@ -22,7 +22,7 @@ struct SchoolLeavePage: Page {
     let classes: LinkRow?
     let done: String?
     let rule: String
-    /// Today's permissions; nil without the rule, and for a curator, who does not read pupils' attendance.
+    /// Today's permissions and trips; nil with neither rule nor trip, and for a curator, who reads no attendance.
     let today: Today?
     let enforcement: Enforcement
     let choice: Choice?
@@ -37,7 +37,7 @@ extension SchoolLeavePage {
             let readsPupils = try Self.may(.watchGate, at: school, visit, in: tx) || Self.may(.seeAttendance, at: school, visit, in: tx)
             return (
                 lastGrade: lastGrade,
-                today: lastGrade != nil && readsPupils ? try Self.today(at: school, lastGrade, for: visit, in: tx) : nil,
+                today: readsPupils ? try Self.today(at: school, lastGrade, for: visit, in: tx) : nil,
                 enforcement: try Enforcement(at: school, for: visit, in: tx),
                 maySet: try Self.may(.setEarlyLeaveRule, at: school, visit, in: tx),
                 classes: try PermissionsPage.ownClasses(of: visit.viewer, in: tx)
@@ -63,13 +63,17 @@ extension SchoolLeavePage {
         try Directory.decide(visit.viewer, permission, about: .school(school), on: visit.today, in: tx) == .allowed
     }
 
-    private static func today(at school: UUID, _ lastGrade: Int?, for visit: Visit, in tx: borrowing Transaction) throws -> Today {
-        let pupils = try Directory.pupils(ofSchool: school, in: tx).filter {
-            EarlyLeaveRule.covers($0, lastGrade: lastGrade)
-        }
+    private static func today(
+        at school: UUID, _ lastGrade: Int?, for visit: Visit, in tx: borrowing Transaction
+    ) throws -> Today? {
+        let trips: [TripPlace] = try TripPlace.of(school: school, on: visit.today, in: tx)
+        guard lastGrade != nil || !trips.isEmpty else { return nil }
+        let all: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
+        let pupils = all.filter { EarlyLeaveRule.covers($0, lastGrade: lastGrade) }
         let permissions = try LeavePermission.of(school: school, on: visit.today, in: tx)
         return Today(
-            permissions: try PermissionRow.rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx)
+            permissions: try PermissionRow.trips(trips, of: all, for: visit)
+                + PermissionRow.rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx)
                 + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx))
     }
 }

@@ -4,13 +4,14 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps Access's copy of what Journal knows about when a pupil is due at school: his class's lessons, and his parents' notes of absence.
+/// Keeps Access's copy of when a pupil is due at school: his class's lessons, his parents' notes, and his trips.
 enum WhenHoursChange {
     static let hearing = Hearing(
         queue: "access.hours",
         [
             .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours"),
             .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
+            .each(TripPlaceChanged.self) { place, tx, _ in try TripPlace.store(place, in: tx) }.kept(in: "trip_place"),
         ])
 
     static func store(_ received: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
