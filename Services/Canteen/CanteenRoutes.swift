@@ -18,7 +18,7 @@ struct CanteenRoutes {
         let api = TillAPI(database: database, outbox: outbox)
         let till = TillForm(database: database, outbox: outbox)
         let kitchen = KitchenForm(database: database)
-        let presented: @Sendable (String, borrowing Transaction) throws -> UUID? = { try Till.presenting($0, in: $1)?.id }
+        let presented: @Sendable (String) async throws -> PresentedDevice? = Till.door(database)
         var book = RouteBook(service: "/canteen", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.page("/canteen/meals", .seeMenu, about: .oneself, inputs: CanteenInputs.day.and(OrderDone.query)) {
             try await MealsPage(for: $0, children: nil, database)

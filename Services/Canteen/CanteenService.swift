@@ -34,7 +34,10 @@ import Web
                 [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }.kept(in: "known_subsidy")]),
             Hearing(
                 queue: "canteen.absences", afterBatch: { await CanteenNews.ordersChanged.tell($0) },
-                [.each(AbsenceNoteChanged.self) { try WhenChildIsAway.react(to: $0, in: $1, $2) }]),
+                [
+                    .each(AbsenceNoteChanged.self) { try WhenChildIsAway.react(to: $0, in: $1, $2) },
+                    .each(TripPlaceChanged.self) { try WhenChildIsAway.react(toTrip: $0, in: $1, $2) },
+                ]),
             Hearing(
                 queue: "canteen.cards",
                 [.batch(CardChanged.self) { changes, tx, _ in try KnownCard.remember(changes, in: tx) }.kept(in: "known_card")]),

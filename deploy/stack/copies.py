@@ -53,7 +53,7 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
     Copy("ledger.meal_category", f"id, title, ended, {VERSION}", "id, title, ended, version from canteen.meal_category"),
     Copy("canteen.account_hint", f"person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, {VERSION}", ACCOUNTS),
     Copy("canteen.known_card", f"id, person_id, {VERSION}", "id, person_id, version from access.card"),
-    Copy("canteen.absence_note", f"id, from_on, ended, {VERSION}", NOTES),
+    Copy("canteen.absence_note", f"id, from_on, ended, {VERSION}", NOTES, "reason <> 'trip'"),
     Copy("canteen.class_lessons", f"class_id, day, {VERSION}", DAYS),
     Copy("canteen.noted_lesson", f"id, person_id, {VERSION}", "id, person_id, version from journal.attendance"),
     Copy("access.class_hours", f"class_id, day, {VERSION}", f"{DAYS} where day >= current_date", "day >= current_date"),

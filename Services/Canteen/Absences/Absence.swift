@@ -13,6 +13,7 @@ struct Absence: Sendable, Equatable {
     let until: TimeOfDay?
     /// Whether the note was withdrawn or changed after ordering closed, so that the child comes but has no meal.
     var isTakenBack = false
+    var isTrip: Bool = false
 
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Absence] {
         let rows = try transaction.records(
@@ -30,7 +31,8 @@ struct Absence: Sendable, Equatable {
         ) { row in
             let absence = try Absence(
                 reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, isInTime: row["is_in_time"], from: row["away_from"],
-                until: row["away_until"], isTakenBack: row["is_taken_back"])
+                until: row["away_until"], isTakenBack: row["is_taken_back"],
+                isTrip: row["reason", as: String.self] == ToldAbsence.trip)
             return (try row["person_id", as: UUID.self], absence)
         }
         return Dictionary(rows, uniquingKeysWith: { first, _ in first })

@@ -46,13 +46,11 @@ extension Bans {
     /// What holds for a sale, until the transaction ends: the child's row is locked, so a change that comes now waits for the sale,
     /// and a change that was answered before is seen.
     ///
-    /// What a till brings late is held against the bans of the moment in which it comes, whatever time it says. Where no ban was ever set
-    /// there is no row, and a sale costs one look more.
+    /// What a till brings late is held against the bans of the moment in which it comes, whatever time it says.
     static func holding(for child: UUID, in transaction: borrowing Transaction) throws -> Bans {
-        let version = try transaction.first(
-            "select version from child_bans where person_id = \(child) for share", as: Int64.self)
+        try transaction.executeLater("select from child_bans where person_id = \(child) for share")
         // A statement of its own, begun after the row was locked: it sees what whoever held the row has changed.
-        return version == nil ? .none : Bans(try SetBan.of(child, in: transaction).map(\.ban))
+        return try of(child, in: transaction)
     }
 
     /// What stands for each of these children who has any.

@@ -16,7 +16,7 @@ struct OfflineRoutes {
 
     func add(to book: inout RouteBook) {
         let sales = OfflineSales(database: database, outbox: outbox)
-        let presented: @Sendable (String, borrowing Transaction) throws -> UUID? = { try Till.presenting($0, in: $1)?.id }
+        let presented: @Sendable (String) async throws -> PresentedDevice? = Till.door(database)
         book.get("/canteen/till/supply", .sellAtTill, about: .anySchool) { try await sales.supply($0) }
         book.post("/canteen/till/offline-sales", .sellAtTill, about: .anySchool) { try await sales.settle($0) }
         book.page("/canteen/till/shift", .sellAtTill, about: .anySchool) { [database] in try await ShiftPage(for: $0, database) }
@@ -118,10 +118,8 @@ struct OfflineSales {
 
     private static func place(_ visit: Visit, in tx: borrowing Transaction) throws -> (SchoolRecord, Till?) {
         if let device = visit.device {
-            guard let till = try Till.working(device, in: tx), let school = try Directory.school(till.schoolID, in: tx) else {
-                throw Problem.notFound
-            }
-            return (school, till)
+            guard let school = try Directory.school(device.schoolID, in: tx) else { throw Problem.notFound }
+            return (school, Till(device))
         }
         return try TillForm.place(of: visit, in: tx)
     }

@@ -58,13 +58,20 @@ extension Place {
         let isCancelled = hidesAbsence && absence?.isInTime == true
         guard order.isWanted, !isCancelled else { return day < visit.today ? nil : visit.tr("Not ordered.") }
         switch hidesAbsence ? nil : absence?.isInTime {
+        case true? where absence?.isTrip == true:
+            return absence?.isTakenBack == true
+                ? visit.tr("Not ordered: the plans for the trip changed after ordering had closed.")
+                : visit.tr("Cancelled for the trip.")
         case true? where absence?.isTakenBack == true:
             return visit.tr("Not ordered: the note of absence was taken back after ordering had closed.")
         case true?:
             guard share > .zero else { return visit.tr("Cancelled by the absence note.") }
             return visit.tr("Cancelled by the absence note: %@ is not charged.", visit.format.money(share))
         case false?:
-            let late = visit.tr("The child does not come, but you told so when the kitchen cooked already.")
+            let late: String =
+                absence?.isTrip == true
+                ? visit.tr("The kitchen heard of the trip when it cooked already.")
+                : visit.tr("The child does not come, but you told so when the kitchen cooked already.")
             let isPaid = rules?.isUneatenPaid == true && !isCovered
             return late + " " + (isPaid ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
         case nil:

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Handles an absence note: cancels the child's meals on days still open for ordering (BY-06).
+/// Handles an absence note or a place on a trip: cancels the child's meals on days still open for ordering (BY-06).
 ///
 /// It publishes for the family which meals were cancelled and for which the note came too late.
 ///
@@ -18,8 +18,19 @@ enum WhenChildIsAway {
     static func react(
         to heard: Received<AbsenceNoteChanged>, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date = Date()
     ) throws {
-        let note = heard.event
-        guard try remember(note, heard.version, in: transaction) else { return }
+        try follow(ToldAbsence(heard.event), version: heard.version, in: transaction, outbox, at: now)
+    }
+
+    static func react(
+        toTrip heard: Received<TripPlaceChanged>, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date = Date()
+    ) throws {
+        try follow(ToldAbsence(heard.event), version: heard.version, in: tx, outbox, at: now)
+    }
+
+    private static func follow(
+        _ note: ToldAbsence, version: Int64, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
+    ) throws {
+        guard try remember(note, version, in: transaction) else { return }
         let zone = try Directory.zone(of: note.schoolID, in: transaction)
         let rules = try OrderRules.of(note.schoolID, in: transaction)
         let stored = try transaction.records(
@@ -60,14 +71,14 @@ enum WhenChildIsAway {
 
     /// Stores a note; returns false if this version or a later one is already stored.
     private static func remember(
-        _ note: AbsenceNoteChanged, _ version: Int64, in transaction: borrowing Transaction
+        _ note: ToldAbsence, _ version: Int64, in transaction: borrowing Transaction
     ) throws -> Bool {
         try transaction.execute(
             """
             insert into absence_note as known
                 (id, person_id, from_on, until_on, away_from, away_until, is_whole, reason, told_at, ended, version)
             values (\(note.noteID), \(note.personID), \(note.from), \(min(note.until, note.from + maximumDays)), \(note.awayFrom),
-                \(note.awayUntil), \(note.isWholeDays), \(note.reason.rawValue), \(note.at), \(note.ended), \(version))
+                \(note.awayUntil), \(note.isWholeDays), \(note.reason), \(note.at), \(note.ended), \(version))
             on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, away_from = excluded.away_from,
                 away_until = excluded.away_until, is_whole = excluded.is_whole, reason = excluded.reason, told_at = excluded.told_at,
                 ended = excluded.ended, version = excluded.version
@@ -89,7 +100,7 @@ enum WhenChildIsAway {
     ///
     /// - Parameter note: used only for the child and the school.
     private static func told(
-        _ id: UUID, _ version: Int64, at: Date, about note: AbsenceNoteChanged, in zone: SchoolZone, _ transaction: borrowing Transaction
+        _ id: UUID, _ version: Int64, at: Date, about note: ToldAbsence, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> MealsCancelled {
         var saved: [CancelledMeal] = []
         var late: [CancelledMeal] = []

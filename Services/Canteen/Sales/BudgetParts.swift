@@ -104,7 +104,7 @@ enum BudgetParts {
     /// Stores budget parts with the given sign, skipping those of unknown sales, whose charges `unknown_charge` lists.
     private static func store(_ told: [Told], sign: Int, in transaction: borrowing Transaction) throws {
         guard !told.isEmpty else { return }
-        try transaction.execute(
+        try transaction.executeLater(
             """
             insert into budget_part (movement_id, sale_id, school_id, person_id, category_id, day, meal, amount_kopecks, month)
             select told.movement_id, s.id, s.school_id, s.person_id, told.category_id, s.day, told.meal, told.amount,

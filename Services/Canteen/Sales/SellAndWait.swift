@@ -54,11 +54,13 @@ struct SellAndWait {
         let outbox = outbox
         // Before the sale is asked for, so that an end that comes at once is not missed.
         let ended = CanteenNews.salesEnded.waiter(for: sell.saleID)
+        let awaited: AwaitedSale = AwaitedSale(sell.saleID)
         var sale = try await database.transaction { try sell.run(now: now, in: $0, outbox: outbox) }
         let end = ContinuousClock.now + patience
         while sale.state == .pending, ContinuousClock.now < end {
             // What was missed in between is read then.
             await ended.wait(upTo: .milliseconds(250))
+            if let completed = awaited.completed { return completed }
             if let found = try await Sale.sale(sale.id, database) { sale = found }
         }
         guard sale.state == .pending else { return sale }

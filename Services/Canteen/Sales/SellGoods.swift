@@ -47,8 +47,9 @@ struct SellGoods {
 
     /// Gives the sale as it stands now: pending when it is new, ended when it has been repeated.
     func run(now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Sale {
-        let person = try buyerID(in: transaction)
-        let zone = try Directory.zone(of: school, in: transaction)
+        let usual: UsualBuyer? = try UsualBuyer.find(buyer, school: school, in: transaction)
+        let person = try usual?.person ?? buyerID(in: transaction)
+        let zone = try usual?.zone ?? Directory.zone(of: school, in: transaction)
         let time = soldAt.map { $0 <= now && $0 > now.addingTimeInterval(-86_400) ? $0 : now } ?? now
         let day = zone.day(of: time)
         let priced: Basket.Priced
@@ -60,7 +61,8 @@ struct SellGoods {
             throw Refused.basket(refused)
         }
         let meal = priced.meal?.rawValue ?? "buffet"
-        let bans = try priced.goods.isEmpty ? Bans.none : Bans.holding(for: person, in: transaction)
+        let isFree: Bool = priced.goods.isEmpty || usual?.mayHaveBans == false
+        let bans = try isFree ? Bans.none : Bans.holding(for: person, in: transaction)
         let banned = priced.goods.compactMap { bans.ban(on: $0) }
         guard banned.isEmpty else {
             let sale = Sale(

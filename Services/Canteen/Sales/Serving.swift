@@ -21,7 +21,8 @@ struct Serving: Sendable, Equatable {
         guard !children.isEmpty else { return }
         // One order for everybody, so that no two wait for each other.
         let keys = children.map { "meals of \($0.text)" }.sorted()
-        try transaction.execute("select pg_advisory_xact_lock(hashtextextended(name, 0)) from unnest(\(keys)) as child (name)")
+        try transaction.executeLater(
+            "select pg_advisory_xact_lock(hashtextextended(name, 0)) from unnest(\(keys)) as child (name)")
     }
 
     /// Each child's servings of a day, oldest first. A sale counts while it is paid or may still be: not once it is refused, given up,

@@ -92,7 +92,7 @@ struct TillAPI {
 
     /// By `card`, by `person`, or, to `find` him, by surname, account number or pupil code.
     func buyer(_ visit: Visit) async throws -> Answer {
-        let till = try await self.till(visit)
+        let till = try self.till(visit)
         if let text = visit.query(BuyerInputs.search) { return try await find(text, at: till) }
         let chosen = visit.query(BuyerInputs.person)
         let card = visit.query(BuyerInputs.card) ?? ""
@@ -144,7 +144,7 @@ struct TillAPI {
     }
 
     func goods(_ visit: Visit) async throws -> Answer {
-        let till = try await self.till(visit)
+        let till = try self.till(visit)
         let read = try await database.read { tx -> Goods in
             let day = try Directory.zone(of: till.schoolID, in: tx).day(of: visit.now)
             return Goods(day: day, items: try Self.items(school: till.schoolID, day: day, in: tx))
@@ -174,7 +174,7 @@ struct TillAPI {
     }
 
     func sell(_ visit: Visit) async throws -> Answer {
-        let till = try await self.till(visit)
+        let till = try self.till(visit)
         let request = try visit.json(Request.self)
         let buyer: SellGoods.Buyer
         if let card = request.card {
@@ -197,7 +197,7 @@ struct TillAPI {
     }
 
     func sale(_ visit: Visit) async throws -> Answer {
-        let till = try await self.till(visit)
+        let till = try self.till(visit)
         let id = try visit.uuid("sale")
         guard let sale = try await database.read({ try Sale.sale(id, in: $0) }), sale.schoolID == till.schoolID else {
             throw Problem.notFound
@@ -267,8 +267,8 @@ struct TillAPI {
         MealKind.allCases.filter { kind in servings.contains { $0.meal == kind } }.map(\.rawValue).joined(separator: " ")
     }
 
-    private func till(_ visit: Visit) async throws -> Till {
-        guard let id = visit.device, let till = try await Till.till(id, database) else { throw Problem.notFound }
-        return till
+    private func till(_ visit: Visit) throws -> Till {
+        guard let device = visit.device else { throw Problem.notFound }
+        return Till(device)
     }
 }

@@ -49,6 +49,7 @@ enum WhenLedgerAnswers {
         }
         guard !sales.isEmpty else { return }
         CanteenNews.salesEnded.note(sales.map(\.id))
+        transaction.afterCommit { AwaitedSale.hand(completed: sales) }
         let charge = Dictionary(answers.map { ($0.event.saleID, $0.event) }, uniquingKeysWith: { first, _ in first })
         try outbox.publish(
             sales.compactMap { sale in
@@ -121,7 +122,7 @@ enum WhenLedgerAnswers {
 
     /// Sales before attempts, always, so that no two wait for each other.
     private static func lock(_ sales: [UUID], in transaction: borrowing Transaction) throws {
-        _ = try transaction.rows("select id from sale where id = any(\(sales)) order by id for update", as: UUID.self)
+        try transaction.executeLater("select from sale where id = any(\(sales)) order by id for update")
     }
 
     private static func refuse(
@@ -160,7 +161,7 @@ enum WhenLedgerAnswers {
         let sorted = newest.values.sorted { $0.state.personID.uuidString < $1.state.personID.uuidString }
         let states = sorted.map(\.state)
         guard !states.isEmpty else { return }
-        try transaction.execute(
+        try transaction.executeLater(
             """
             insert into account_hint as known
                 (person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day, is_open, version,

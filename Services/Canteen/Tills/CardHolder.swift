@@ -8,7 +8,7 @@ struct CardHolder: Sendable, Equatable {
     /// Whether the card cannot buy: it is blocked, or suspended while its owner has a temporary one.
     let isBlocked: Bool
 
-    private struct Card: Record {
+    struct Card: Record {
         let holder: UUID
         let isActive: Bool
         let number: CardNumber
@@ -31,19 +31,29 @@ struct CardHolder: Sendable, Equatable {
 
     /// Returns the owner of the card with this number; nil if there is none, or if it fits two people's cards.
     static func of(_ text: String, in transaction: borrowing Transaction) throws -> CardHolder? {
-        let found = try CardNumber.lookUp(text) { try alike($0, in: transaction) }
+        try of(text) { try transaction.records($0, as: Card.self) }
+    }
+
+    /// The same for a caller that reads more beside each card.
+    ///
+    /// - Parameter read: runs the statement that selects the cards, by itself or within another.
+    static func of(_ text: String, read: (SQL) throws -> [Card]) throws -> CardHolder? {
+        let found = try CardNumber.lookUp(text) { try alike($0, read: read) }
         guard let holder = found.first?.holder, found.allSatisfy({ $0.holder == holder }) else { return nil }
         return CardHolder(person: holder, isBlocked: !found.contains(where: \.isActive))
     }
 
     /// Returns the owners of all cards that a typed number could mean.
     static func all(typed text: String, in transaction: borrowing Transaction) throws -> [CardHolder] {
-        Dictionary(grouping: try CardNumber.lookUp(typed: text) { try alike($0, in: transaction) }, by: \.holder)
+        let found: [Card] = try CardNumber.lookUp(typed: text) { number in
+            try alike(number) { try transaction.records($0, as: Card.self) }
+        }
+        return Dictionary(grouping: found, by: \.holder)
             .map { CardHolder(person: $0.key, isBlocked: !$0.value.contains(where: \.isActive)) }.sorted { $0.person < $1.person }
     }
 
-    private static func alike(_ number: CardNumber, in transaction: borrowing Transaction) throws -> [Card] {
-        try transaction.records("\(cards) and low16 = \(number.low16)", as: Card.self).filter { $0.number.matches(number) }
+    private static func alike(_ number: CardNumber, read: (SQL) throws -> [Card]) throws -> [Card] {
+        try read("\(cards) and low16 = \(number.low16)").filter { $0.number.matches(number) }
     }
 
     /// Returns the numbers of these people's blocked cards, so that an offline till can recognise them.

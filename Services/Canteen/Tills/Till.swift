@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// A till that may sell: it presents a key of its own with every request.
 struct Till: Sendable, Equatable {
@@ -19,8 +20,16 @@ struct Till: Sendable, Equatable {
     static func hash(_ key: String) -> Data { Data(SHA256.hash(data: Data(key.utf8))) }
 
     /// The till that presents a key, nil for a stranger.
-    static func presenting(_ key: String, in transaction: borrowing Transaction) throws -> Till? {
-        try transaction.record("select id, school_id, name from till where key_hash = \(hash(key)) and not ended", as: Till.self)
+    static func presenting(_ key: String, _ database: Database) async throws -> Till? {
+        let found: SQL = "select id, school_id, name from till where key_hash = \(hash(key)) and not ended"
+        return try await database.records(found, as: Till.self).first
+    }
+
+    /// Lets tills in to the routes for devices.
+    static func door(_ database: Database) -> @Sendable (String) async throws -> PresentedDevice? {
+        { key in
+            try await presenting(key, database).map { PresentedDevice(id: $0.id, schoolID: $0.schoolID, name: $0.name) }
+        }
     }
 
     /// Read by itself in one round trip.
@@ -31,10 +40,6 @@ struct Till: Sendable, Equatable {
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [Till] {
         try transaction.records(
             "select id, school_id, name from till where school_id = \(school) and not ended order by name", as: Till.self)
-    }
-
-    static func working(_ id: UUID, in transaction: borrowing Transaction) throws -> Till? {
-        try transaction.record("select id, school_id, name from till where id = \(id) and not ended", as: Till.self)
     }
 
     /// Those that have ended too: what one of them sold may come in late.
@@ -54,6 +59,10 @@ struct Till: Sendable, Equatable {
             try TillChanged(tillID: row["id"], version: row["version"], schoolID: row["school_id"], name: row["name"], ended: row["ended"])
         }
     }
+}
+
+extension Till {
+    init(_ device: PresentedDevice) { self.init(id: device.id, schoolID: device.schoolID, name: device.name) }
 }
 
 extension Till: Record {

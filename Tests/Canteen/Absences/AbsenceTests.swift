@@ -67,6 +67,35 @@ extension CanteenOfTests {
         #expect(try await canteen.cancelled().count == 3)
     }
 
+    @Test("BY-06: a trip cancels meals as a note does; they come back unless a note covers the day")
+    func trips() async throws {
+        try await canteen.open()
+        try await canteen.serve()
+        let today: Day = canteen.today
+        try await canteen.order(today, isStanding: true, at: canteen.morning)
+        let id: UUID = .v7()
+        /// - Returns: how many meals are ordered afterwards, today and tomorrow.
+        func hear(_ version: Int64, cancels: Bool = true, ended: Bool = false, at moment: Date) async throws -> [Int] {
+            let place = TripPlaceChanged(
+                placeID: id, version: version, tripID: id, schoolID: canteen.school, personID: canteen.masha,
+                title: "Поход", destination: "", from: today, until: today + 1, leavesAt: .midnight,
+                returnsAt: .midnight, owed: .zero, cancelsMeals: cancels, leaderID: id, at: moment, ended: ended)
+            try await canteen.database.transaction { [outbox = canteen.outbox] in
+                try WhenChildIsAway.react(toTrip: Received(place), in: $0, outbox, at: moment)
+            }
+            return try await [canteen.places(today), canteen.places(today + 1)].map { $0.filter(\.isOrdered).count }
+        }
+        #expect(try await hear(1, cancels: false, at: canteen.morning) == [1, 1])
+        #expect(try await hear(2, at: canteen.morning) == [0, 0])
+        #expect(try await canteen.places(today).first?.absence?.isTrip == true)
+        try await canteen.hear(canteen.note(from: today + 1, at: canteen.morning))
+        #expect(try await hear(4, ended: true, at: canteen.morning) == [1, 0])
+        #expect(try await hear(3, at: canteen.morning) == [1, 0])
+        // He goes again, but today's meal is cooked by now.
+        #expect(try await hear(5, at: canteen.now) == [1, 0])
+        #expect(try await canteen.cancelled().last?.late.map(\.day) == [today])
+    }
+
     @Test("What was told in time is in time, however late it is heard; a part of a day takes nobody off")
     func messages() async throws {
         try await canteen.open()

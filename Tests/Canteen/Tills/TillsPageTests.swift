@@ -28,7 +28,7 @@ import Testing
             let added: Browser.Seen = try await curator.post(address, ["name": "Касса 1"])
             PagesTests.isWhole(added)
             let key: String = String(try #require(added.body.firstMatch(of: /till-key">([^<]+)/)).1)
-            let found: Till? = try await canteen.database.read { try Till.presenting(key, in: $0) }
+            let found: Till? = try await Till.presenting(key, canteen.database)
             let till: Till = try #require(found)
             #expect(try await curator.post(address, ["name": "Касса 1"]).body.contains("уже есть"))
             #expect(try await curator.post("\(address)/\(till.id.text)", ["name": " "]).status == .unprocessableContent)
@@ -40,7 +40,7 @@ import Testing
             let cashier: Browser = try await counter.reader(canteen.cashier, sections: ["till"])
             #expect(try await cashier.post(address, ["name": "Своя"]).status == .notFound)
             #expect(try await curator.post("\(address)/\(till.id.text)/end", [:]).status == .seeOther)
-            let ended: Till? = try await canteen.database.read { try Till.presenting(key, in: $0) }
+            let ended: Till? = try await Till.presenting(key, canteen.database)
             #expect(ended == nil)
         }
     }
