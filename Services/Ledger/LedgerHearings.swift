@@ -12,7 +12,7 @@ enum LedgerHearings {
             ReportCharges.hearing, WhenFundingIsAsked.hearing, WhenRightsChange.hearing, KnownCompensation.hearing,
             WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
             AutoDebit.hearing,
-            WhenStaffChange.hearing, CashSales.hearing,
+            WhenStaffChange.hearing, CashSales.hearing, WhenTripPlaceChanges.hearing,
         ]
     }
 

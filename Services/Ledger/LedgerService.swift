@@ -76,6 +76,7 @@ import Web
         .of(FundingChanged.self) { try Funding.page(after: $1, limit: $2, in: $0).map(\.changed) },
         .of(BankDetailsChanged.self, revision: 2) { try $0.bankDetails(after: $1, limit: $2) },
         .of(DayBooked.self) { try PublishBookedDays.told(after: $1, limit: $2, in: $0) },
+        .of(TripPaymentChanged.self) { try TripPlace.payments(after: $1, limit: $2, in: $0) },
         .facts(ChargesBooked.self) { try ListBookedCharges.told($1, after: $2, limit: $3, in: $0) },
     ]
 

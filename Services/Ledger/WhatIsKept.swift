@@ -37,6 +37,7 @@ enum WhatIsKept {
         KeptTable("refund_request", about: [], where: ofAccount, .kept(books)),
         KeptTable("subscription", about: [], where: ofAccount, .kept(books)),
         KeptTable("service_due", about: [], where: ofAccount, .kept(books)),
+        KeptTable("trip_place", about: ["person_id"], merely: ["leader_id"], isForGuardians: true, .kept(books)),
         KeptTable("subsidy", about: [], where: { "t.meals_id in (select id from account where person_id = \($0))" }, .kept(books)),
         KeptTable("supplier_payment", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("provider_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),

@@ -74,7 +74,7 @@ extension AutoTopUpPage {
         init?(_ child: UUID, _ payer: UUID, _ shops: CardShops?, in tx: borrowing Transaction, at now: Date) throws {
             guard let account = try tx.account(of: child, at: now), !account.isStaff else { return nil }
             self.account = account
-            purchases = try tx.recentPurchases(of: account.id)
+            purchases = try tx.recentPurchases(of: account.id, on: account.today)
             terms = try tx.cardTerms(of: account.schoolID)
             shop = try tx.schoolShop(of: account.schoolID, among: shops)
             let latest: SQL = """

@@ -2,12 +2,13 @@ import Kernel
 import Postgres
 
 extension Transaction {
-    /// Returns what a family must pay in to clear an account: its balance below zero and unpaid months of contracts.
+    /// Returns what a family must pay in to clear an account: its balance below zero, and unpaid contracts and trips.
     func debt(of account: Account) throws -> Money {
         let owed: Money? = try first(
             """
             select coalesce(sum(d.amount), 0)::bigint from service_due d join paid_service s on s.id = d.service_id
-            where d.account_id = \(account.id) and d.state = 'due' and s.contract_id is not null
+            where d.account_id = \(account.id) and d.state = 'due'
+                and coalesce(s.contract_id, s.trip_place_id) is not null
             """, as: Money.self)
         guard let owed, owed > .zero else { return max(.zero, -account.balance) }
         return max(.zero, owed - account.available)

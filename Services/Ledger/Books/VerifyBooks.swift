@@ -222,7 +222,7 @@ struct VerifyBooks {
                 order by c.id limit 1
                 """),
         Claim(
-            text: "a refund has its confirmed request or its contract, a payout its paid one, and no other has moved money",
+            text: "a refund has its confirmed request, contract or trip, a payout its paid one, and no other has moved money",
             firstBreach: """
                 select format('%s %s', asked.kind, asked.id)
                 from (
@@ -231,6 +231,8 @@ struct VerifyBooks {
                     select 'payout', id, amount, state = 'paid' from cash_out
                     union all
                     select 'refund', id, amount, true from funding_refund
+                    union all
+                    select 'refund', id, amount, true from trip_refund
                 ) asked
                 full join transfer t on t.id = asked.id and t.kind = asked.kind
                 where (asked.id is not null or t.kind in ('refund', 'payout'))

@@ -1,8 +1,7 @@
--- revision 1
--- The lines of organisations' accounts, each with its movement: what a settlement adds up.
+-- revision 2
+-- The lines of organisations' accounts, each with its movement: what a settlement adds up. One account's lines of a period are found
+-- in two indexes alone.
 create or replace view organisation_line as
-select e.account_id as line_of, e.amount as moved, t.id, t.kind, t.purchase, t.made_at
-from entry e join transfer t on t.id = e.transfer_id
-where e.position is null
+select account_id as line_of, amount as moved, transfer_id as id, kind, purchase, made_at from organisation_entry
 union all
 select payee_id, amount, id, 'charge', purchase, decided_at from charge where payee_id is not null;

@@ -88,7 +88,9 @@ extension CardPage {
         let read = try await database.read { tx -> Reading? in
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
             return try Reading(
-                account: account, purchases: tx.recentPurchases(of: account.id), terms: tx.cardTerms(of: account.schoolID),
+                account: account,
+                purchases: tx.recentPurchases(of: account.id, on: visit.today),
+                terms: tx.cardTerms(of: account.schoolID),
                 details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child),
                 shop: tx.schoolShop(of: account.schoolID, among: shops),
                 shares: TopUpShares(with: account, for: visit, in: tx))
@@ -204,7 +206,7 @@ extension CardPaymentPage {
     init(_ payment: CardPayment, goesToAcquirer: Bool, for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { tx -> (Account, [MoneyForecast.Purchase])? in
             guard let account = try tx.account(of: payment.child, at: visit.now) else { return nil }
-            return (account, try tx.recentPurchases(of: account.id))
+            return (account, try tx.recentPurchases(of: account.id, on: visit.today))
         }
         guard let (account, purchases) = read else { throw Problem.notFound }
         // Another guardian of this child may be a stranger to the others, whom the bank's page names too.

@@ -106,7 +106,8 @@ extension CashOutPage {
         let form = try await FormRenderer(for: visit, errors: wrong)
         let (account, purchases, requests) = try await database.read { tx in
             (
-                try tx.account(of: child, at: visit.now), try tx.recentPurchases(of: Account.id(of: child)),
+                try tx.account(of: child, at: visit.now),
+                try tx.recentPurchases(of: Account.id(of: child), on: visit.today),
                 try tx.cashOuts(.account(Account.id(of: child)))
             )
         }

@@ -1,4 +1,4 @@
--- revision 3
+-- revision 4
 -- What suppliers of meals were booked: a line for each charge, and one below zero for each reversal and refund, with its accounting month
 -- and who paid it. Ask for one supplier, and for `made_at` from the month's beginning: no line is made before its month.
 -- A correction is a line of no amount, in which one payer's part passes to another.
@@ -12,7 +12,11 @@ union all
 select m.supplier_id, t.id, k.id, t.kind, k.account_id, k.person_id, k.purchase, k.what, k.portions, m.made_at,
     coalesce(k.meal_on, k.business_on), coalesce(t.month, date_trunc('month', t.business_on::timestamp)::date),
     paid.amount, paid.budget, paid.amount - paid.budget - paid.own, paid.own
-from meal_transfer m
+from (
+    select e.account_id as supplier_id, e.made_at, e.transfer_id
+    from account s join organisation_entry e on e.account_id = s.id
+    where s.kind = 'supplier' and e.kind in ('charge', 'reversal', 'refund')
+) m
 cross join lateral (select * from transfer where id = m.transfer_id offset 0) t
 cross join lateral (select * from charge c where c.id = coalesce(t.reverses, t.refunds, t.id) offset 0) k
 cross join lateral (

@@ -47,7 +47,7 @@ extension ClassBalancesPage {
             guard let chosen else { return (classes, nil, []) }
             let pupils = try Directory.pupils(of: chosen.id, in: tx)
             let accounts = try tx.accounts(.children(pupils.map(\.id)), at: visit.now)
-            let purchases = try tx.recentPurchases(ofEach: accounts.map(\.id))
+            let purchases = try tx.recentPurchases(ofEach: accounts.map(\.id), on: visit.today)
             let numbers = Dictionary(pupils.map { ($0.id, $0.rosterNumber) }, uniquingKeysWith: { first, _ in first })
             return (
                 classes, chosen,

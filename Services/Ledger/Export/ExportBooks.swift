@@ -101,7 +101,11 @@ struct ExportBooks {
                 from meals_account m left join \(Directory.pupilsInClasses) p on p.person_id = m.person_id
                 cross join lateral (
                     select coalesce(sum(moved), 0)::bigint as of_start, coalesce(sum(moved) filter (where made_at >= \(end)), 0)::bigint as of_end
-                    from (select moved, made_at from account_line where line_of = m.id and made_at >= \(start) offset 0) line
+                    from (
+                        select moved, made_at from account_line
+                        where line_of = m.id and position > (select \(EarlierPlace.ofLines(of: "m.id", before: start)))
+                        offset 0
+                    ) line where made_at >= \(start)
                 ) since
                 where m.id = any(\(ids)) order by m.number
                 """
@@ -122,8 +126,13 @@ struct ExportBooks {
                     coalesce(l.receipt, '') as receipt
                 from meals_account m
                 cross join lateral (select m.id, '' as certificate union all select s.id, s.certificate from subsidy s where s.meals_id = m.id) fund
-                cross join lateral (select * from account_line where line_of = fund.id and made_at >= \(start) and made_at < \(end) offset 0) l
-                where m.id = any(\(ids)) order by m.number, fund.certificate, l.position
+                cross join lateral (
+                    select * from account_line
+                    where line_of = fund.id and position > (select \(EarlierPlace.ofLines(of: "fund.id", before: start)))
+                    offset 0
+                ) l
+                where m.id = any(\(ids)) and l.made_at >= \(start) and l.made_at < \(end)
+                order by m.number, fund.certificate, l.position
                 """
             ) { row -> [String] in
                 let place: [String] = try [row["number"], row["certificate"], "\(row["position", as: Int64.self])", row["made"]]

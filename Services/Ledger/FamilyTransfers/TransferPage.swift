@@ -32,7 +32,8 @@ extension TransferPage {
         let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), TransferForm.inputs)
         let (account, purchases, others) = try await database.read { tx in
             (
-                try tx.account(of: child, at: visit.now), try tx.recentPurchases(of: Account.id(of: child)),
+                try tx.account(of: child, at: visit.now),
+                try tx.recentPurchases(of: Account.id(of: child), on: visit.today),
                 try tx.receivers(of: child, for: visit)
             )
         }

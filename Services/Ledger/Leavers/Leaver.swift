@@ -11,7 +11,7 @@ struct Leaver: Sendable, Equatable {
     let number: String
     let pupilCode: String
     let balance: Money
-    /// Unpaid months of contracts of supplementary education, which wait for money.
+    /// Unpaid months of contracts of supplementary education and unpaid trips, which wait for money.
     let owed: Money
     /// Whether the family has a pending request for a payout.
     let isAsked: Bool
@@ -29,7 +29,7 @@ struct Leaver: Sendable, Equatable {
             from meals_account m
             cross join lateral (
                 select coalesce(sum(d.amount), 0)::bigint as owed from service_due d join paid_service s on s.id = d.service_id
-                where d.account_id = m.id and d.state = 'due' and s.contract_id is not null
+                where d.account_id = m.id and d.state = 'due' and not \(PaidService.inCatalogue)
             ) unpaid
             where m.school_id = any(\(schools)) and not m.is_open
                 and (not m.is_staff and (m.balance <> 0 or unpaid.owed > 0) or m.person_id = \(child)::uuid)

@@ -139,7 +139,7 @@ extension LeaversPage {
                     .init(visit.tr("Account"), width: 14), .init(visit.tr("pupil code"), width: 14),
                     .init(visit.tr("Last class"), width: 12), .init(visit.tr("Last day at school"), width: 14),
                     .init(visit.tr("Balance, ₽"), .figure, width: 12),
-                    .init(visit.tr("Owed by contracts, ₽"), .figure, width: 14),
+                    .init(visit.tr("Owed for services, ₽"), .figure, width: 14),
                     .init(visit.tr("The family's request"), width: 20),
                 ], rows: rows))
         return .download(try table.xlsx(), name: "leavers-\(visit.today.iso).xlsx", type: Spreadsheet.type)
@@ -153,7 +153,7 @@ extension LeaversPage.Row {
             accountNumber: leaver.number.spacedNumber, pupilCode: leaver.pupilCode,
             left: [leaver.lastClass?.text, until].compactMap(\.self).joined(separator: ", "), balance: leaver.balance,
             balanceText: visit.money(leaver.balance), isDebt: leaver.balance < .zero, isAsked: leaver.isAsked,
-            owed: leaver.owed > .zero ? visit.tr("owed by contracts: %@", visit.money(leaver.owed)) : nil,
+            owed: leaver.owed > .zero ? visit.tr("owed for services: %@", visit.money(leaver.owed)) : nil,
             address: Routes.address("/ledger/leavers", query: ["code": leaver.number]))
     }
 }

@@ -4,7 +4,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What a school can write off of a leaver's debts: his balance below zero, and unpaid months of its own programmes.
+/// What a school can write off of a leaver's debts: his balance below zero, and its own unpaid programmes and trips.
 ///
 /// The school bears it, so the supplier keeps what he was due. A month that is owed to another organisation is that
 /// organisation's claim, and stays.
@@ -30,8 +30,9 @@ struct WriteOff: Sendable {
             """
             select d.id, d.what, d.amount
             from service_due d join paid_service s on s.id = d.service_id
-            join funding f on f.contract_id = s.contract_id
-            where d.account_id = \(account.id) and d.state = 'due' and f.organisation_id = \(account.schoolID)
+            left join funding f on f.contract_id = s.contract_id left join trip_place t on t.id = s.trip_place_id
+            where d.account_id = \(account.id) and d.state = 'due'
+                and coalesce(f.organisation_id, t.school_id) = \(account.schoolID)
             order by d.first_on, d.id
             """, as: UnpaidMonth.self)
     }

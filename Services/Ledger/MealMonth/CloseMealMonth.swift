@@ -59,8 +59,9 @@ struct CloseMealMonth {
             if closing == month, let expected, expected != total { throw Refused.changed(total) }
             try transaction.execute(
                 """
-                insert into closed_month (school_id, month, closed_at, closed_by, wording)
-                values (\(school), \(closing.first), \(now), \(by), \(JSON(wording)))
+                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash)
+                values (\(school), \(closing.first), \(now), \(by), \(JSON(wording)),
+                    \(StaffAndCash.cashSum(where: "school_id = \(school) and month = \(closing.first)")))
                 """)
             try PublishMealMonths.tell(closing, of: books, sums: sums, until: now, isClosed: true, in: transaction, outbox)
             closing = closing.next

@@ -60,7 +60,11 @@ struct MonthBooks: Sendable {
                     coalesce(sum(moved), 0)::bigint as whole,
                     coalesce(sum(moved) filter (where made_at < \(end) and kind in ('familyTransfer', 'payout')), 0)::bigint
                         as transferred
-                from (select moved, made_at, kind from account_line where line_of = m.id and made_at >= \(start) offset 0) line
+                from (
+                    select moved, made_at, kind from account_line
+                    where line_of = m.id and position > (select \(EarlierPlace.ofLines(of: "m.id", before: start)))
+                    offset 0
+                ) line where made_at >= \(start)
             ) since
             where m.school_id = \(school) and not m.is_staff order by m.person_id
             """

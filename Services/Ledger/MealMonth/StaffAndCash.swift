@@ -36,7 +36,8 @@ struct StaffAndCash: Sendable, Equatable {
         "(select coalesce(sum(l.amount) filter (where \(isOfStaff)), 0)::bigint from \(lines))"
     }
 
-    private static func cashSum(where condition: SQL) -> SQL {
+    /// Returns SQL for what was sold for cash among these rows of `cash_movement`, less what was undone.
+    static func cashSum(where condition: SQL) -> SQL {
         "(select coalesce(sum(\(CashSales.signedAmount)), 0)::bigint from cash_movement where \(condition))"
     }
 }

@@ -8,6 +8,7 @@ import Postgres
 ///
 /// A subsidy pays for meals only, and the daily limit is for what a child buys himself (AC-07): neither counts here. A month of a
 /// contract never lapses: the organisation has taught, so it is owed until it is paid, at whatever school the child is by then (CE-9).
+/// Nor does the price of a trip.
 struct ChargeDue {
     let due: UUID
     /// The teacher or guardian; nil for the schedule.
@@ -35,14 +36,14 @@ struct ChargeDue {
             let owed = try transaction.record(
                 """
                 select d.state, d.amount, d.what, d.first_on, d.last_on, d.attempts, s.id as service_id, s.provider_id, s.school_id,
-                    s.rhythm, s.contract_id is not null as is_of_contract, p.name as provider
+                    s.rhythm, s.contract_id is not null as is_of_contract, s.trip_place_id, p.name as provider
                 from service_due d join paid_service s on s.id = d.service_id join provider p on p.account_id = s.provider_id
                 where d.id = \(due)
                 """, as: OwedPeriod.self),
             let account = try transaction.account(of: child, at: now)
         else { return .lapsed }
         guard owed.state == ServiceDue.State.due.rawValue else { return owed.state == ServiceDue.State.paid.rawValue ? .paid : .lapsed }
-        guard owed.isOfContract || account.isOpen && account.schoolID == owed.schoolID && account.today <= owed.lastDay else {
+        guard !owed.lapses || account.isOpen && account.schoolID == owed.schoolID && account.today <= owed.lastDay else {
             try transaction.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(due)")
             return .lapsed
         }
@@ -72,7 +73,7 @@ struct ChargeDue {
                 ServiceDeclined(
                     chargeID: charge, dueID: due, serviceID: owed.serviceID, personID: child, amount: amount, what: what,
                     reason: reason, available: account.available,
-                    triedUntil: owed.isOfContract || owed.rhythm == ServiceRhythm.visit.rawValue ? nil : owed.lastDay, by: by, at: now,
+                    triedUntil: !owed.lapses || owed.rhythm == ServiceRhythm.visit.rawValue ? nil : owed.lastDay, by: by, at: now,
                     account: account.state),
                 in: transaction)
             return .noMoney(account.available)
@@ -81,6 +82,7 @@ struct ChargeDue {
             """
             update service_due set state = 'paid', attempts = \(attempt), charge_id = \(charge), ended_at = \(now) where id = \(due)
             """)
+        if let place = owed.tripPlaceID { try TripPlace.publishPayment(of: place, in: transaction, outbox, at: now) }
         guard let after = try transaction.account(of: child, at: now) else { return .paid }
         try outbox.publish(
             ServiceCharged(
@@ -133,7 +135,11 @@ private struct OwedPeriod: Record {
     let schoolID: UUID
     let rhythm: String
     let isOfContract: Bool
+    let tripPlaceID: UUID?
     let provider: String
+
+    /// Whether it is not owed any more once its period is over or the child has left.
+    var lapses: Bool { !isOfContract && tripPlaceID == nil }
 
     init(row: DatabaseRow) throws {
         state = try row["state"]
@@ -147,6 +153,7 @@ private struct OwedPeriod: Record {
         schoolID = try row["school_id"]
         rhythm = try row["rhythm"]
         isOfContract = try row["is_of_contract"]
+        tripPlaceID = try row["trip_place_id"]
         provider = try row["provider"]
     }
 }

@@ -53,6 +53,8 @@ struct ChargeSubscriptions: RepeatedWork {
         case end
         /// A period has begun.
         case begin
+        /// A place on a trip waited for its account, or what was unpaid of it has been written off.
+        case trip
         /// The money has come.
         case retry
     }
@@ -97,7 +99,8 @@ extension Transaction {
                 """
                 select d.id, coalesce(d.subscription_id, d.id) from service_due d join paid_service s on s.id = d.service_id
                 join school_books b on b.school_id = s.school_id
-                where d.state = 'due' and s.contract_id is null and d.last_on < (\(now) at time zone b.time_zone)::date
+                where d.state = 'due' and \(PaidService.inCatalogue)
+                    and d.last_on < (\(now) at time zone b.time_zone)::date
                     and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
                 """
             case .resume:
@@ -118,6 +121,14 @@ extension Transaction {
                     and (s.rhythm <> 'month' or s.school_id <> all(\(resting)) or s.holidays_paid_from <= today.day)
                     and coalesce(u.resumed_at < \(now - Double(ResumeSubscription.daysOfGrace) * 86_400), true)
                     and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
+                """
+            case .trip:
+                """
+                select p.id, p.id from trip_place p join meals_account m on m.person_id = p.person_id
+                where (not p.is_settled or p.unpaid > 0) and not (p.is_settled and exists (
+                        select from service_due d join paid_service s on s.id = d.service_id
+                        where d.account_id = m.id and d.state = 'due' and s.trip_place_id = p.id))
+                    and (\(last)::uuid is null or p.id > \(last)) order by p.id limit 200
                 """
             case .retry:
                 """
@@ -155,6 +166,8 @@ extension Transaction {
                 let due = try owe(period, of: service, by: subscription, at: now)
             else { return false }
             return try ChargeDue(due: due, by: nil, notesRefusal: false).run(in: self, outbox, at: now) == .paid
+        case .trip:
+            return try SettleTripPlace(id: id).run(in: self, outbox, at: now)
         case .retry:
             return try ChargeDue(due: id, by: nil, notesRefusal: false).run(in: self, outbox, at: now) == .paid
         }

@@ -8,7 +8,7 @@ import Web
 /// Everything about a child's paid services that a page of his needs.
 struct ServicesReading: Sendable {
     let account: Account
-    /// All of his school, what he had elsewhere, and the parents' parts of his contracts.
+    /// All of his school, what he had elsewhere, the parents' parts of his contracts, and his trips.
     let services: [PaidService]
     let subscriptions: [Subscription]
     let dues: [ServiceDue]
@@ -60,9 +60,9 @@ extension Transaction {
         }
         return accounts.map { account in
             let (all, own) = (services[account.today] ?? [], subscriptions.filter { $0.accountID == account.id })
-            let ofSchool = all.filter { $0.schoolID == account.schoolID && !$0.isOfContract }
+            let ofSchool = all.filter { $0.schoolID == account.schoolID && $0.isInCatalogue }
             let elsewhere = all.filter { service in
-                (service.schoolID != account.schoolID || service.isOfContract) && own.contains { $0.serviceID == service.id }
+                (service.schoolID != account.schoolID || !service.isInCatalogue) && own.contains { $0.serviceID == service.id }
             }
             let pupil = pupils.first { $0.id == account.personID }
             let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
@@ -97,6 +97,10 @@ extension ServiceShown {
     init(_ service: PaidService, _ reading: ServicesReading, for visit: Visit) {
         guard !service.isOfContract else {
             self.init(ofContract: service, reading, for: visit)
+            return
+        }
+        guard !service.isOfTrip else {
+            self.init(ofTrip: service, reading, for: visit)
             return
         }
         let today = reading.account.today
@@ -190,7 +194,7 @@ extension ChildServices {
         let account = reading.account
         let alive = Set(reading.subscriptions.filter { $0.isAlive(on: account.today) }.map(\.serviceID))
         let unpaid = Set(reading.dues.filter { $0.state == .due }.map(\.serviceID))
-        let subscribed = reading.services.filter { alive.contains($0.id) || $0.isOfContract && unpaid.contains($0.id) }
+        let subscribed = reading.services.filter { alive.contains($0.id) || !$0.isInCatalogue && unpaid.contains($0.id) }
         let offers = reading.services.filter { !alive.contains($0.id) && reading.isOpen($0) }
         let claim = visit.viewer.children.first { $0.id == account.personID }
         self.init(

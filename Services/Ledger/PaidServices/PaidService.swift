@@ -22,6 +22,8 @@ struct PaidService: Equatable {
     let subscribers: Int
     /// It is the parents' part of one child's contract (``ParentsPart``). Its prices are the sums of its months.
     var isOfContract = false
+    /// It is the price of one child's place on a trip (``SettleTripPlace``). Its price is what is owed.
+    var isOfTrip: Bool = false
     /// The school's calendar, for a monthly service.
     var calendar: SchoolDays = SchoolDays()
 
@@ -31,6 +33,11 @@ struct PaidService: Equatable {
     }
 
     var rhythm: ServiceRhythm { terms.rhythm }
+
+    var isInCatalogue: Bool { !isOfContract && !isOfTrip }
+
+    /// The same as a condition on a service `s`.
+    static let inCatalogue: SQL = "(s.contract_id is null and s.trip_place_id is null)"
 
     /// What a whole period costs that begins on a day.
     func price(on day: Day) -> Money? { prices.last { $0.from <= day }?.price ?? prices.first?.price }
@@ -66,8 +73,12 @@ struct PaidService: Equatable {
         switch rhythm {
         case .once: title
         case .month: Self.words(title, inMonthOf: period.first)
-        case .visit: "\(title), \(period.first.day)\u{a0}\(Words.ofMonths[period.first.month - 1])"
+        case .visit: Self.words(title, on: period.first)
         }
+    }
+
+    static func words(_ title: String, on day: Day) -> String {
+        "\(title), \(day.day)\u{a0}\(Words.ofMonths[day.month - 1])"
     }
 
     static func words(_ title: String, inMonthOf day: Day) -> String { "\(title), \(Words.months[day.month - 1]) \(day.year)" }
@@ -92,7 +103,7 @@ extension PaidService: Record {
                 until: row["offered_until"], holidaysPaidFrom: row["holidays_paid_from"]),
             places: row["places"], audience: ServiceAudience(grades: row["grades"], classes: row["classes"]), isClosed: row["is_closed"],
             prices: zip(row["price_days", as: [Day].self], row["prices", as: [Money].self]).map { PaidService.Price(from: $0, price: $1) },
-            subscribers: row["subscribers"], isOfContract: row["is_of_contract"],
+            subscribers: row["subscribers"], isOfContract: row["is_of_contract"], isOfTrip: row["is_of_trip"],
             calendar: row["calendar", as: JSON<SchoolDaysChanged>?.self].map { SchoolDays($0.value) } ?? SchoolDays())
     }
 }
@@ -163,7 +174,7 @@ extension ServiceDue: Record {
     }
 }
 
-/// Which services to read. Only `family` finds those of contracts.
+/// Which services to read. Only `family` finds those of contracts and trips.
 enum ServiceKey {
     case schools([UUID])
     case one(UUID)
@@ -178,7 +189,7 @@ enum SubscriptionKey {
     case one(UUID)
     /// Those of a service in a class or of some children.
     case children([UUID], of: UUID)
-    /// For republishing; without those of contracts, of which `FundingChanged` tells.
+    /// For republishing; without those of contracts and trips, which have events of their own.
     case page(after: UUID?, limit: Int)
 }
 
@@ -201,15 +212,17 @@ extension Transaction {
     func paidServices(_ key: ServiceKey, on day: Day) throws -> [PaidService] {
         let condition: SQL =
             switch key {
-            case .schools(let schools): "s.school_id = any(\(schools)) and s.contract_id is null"
-            case .one(let id): "s.id = \(id) and s.contract_id is null"
-            case .family(let schools, let others): "s.school_id = any(\(schools)) and s.contract_id is null or s.id = any(\(others))"
+            case .schools(let schools): "s.school_id = any(\(schools)) and \(PaidService.inCatalogue)"
+            case .one(let id): "s.id = \(id) and \(PaidService.inCatalogue)"
+            case .family(let schools, let others):
+                "s.school_id = any(\(schools)) and \(PaidService.inCatalogue) or s.id = any(\(others))"
             }
         return try records(
             """
             select s.id, s.school_id, s.provider_id, p.name as provider, s.title, s.about, s.rhythm, s.offered_from, s.offered_until,
                 s.places, s.grades, s.classes, s.closed_at is not null as is_closed, coalesce(w.days, '{}') as price_days,
                 coalesce(w.prices, '{}') as prices, s.contract_id is not null as is_of_contract, s.holidays_paid_from,
+                s.trip_place_id is not null as is_of_trip,
                 case when s.rhythm = 'month' then \(Directory.calendar(ofSchool: "s.school_id")) end as calendar,
                 (select count(*) from subscription b where b.service_id = s.id and (b.ends_on is null or b.ends_on >= \(day))) as subscribers
             from paid_service s
@@ -221,6 +234,8 @@ extension Transaction {
                     where service_id = s.id order by starts_on, number desc)
                     union all
                     select first_on, parents * delivered / 100 from funding_month where contract_id = s.contract_id and delivered > 0
+                    union all
+                    select from_on, owed from trip_place where id = s.trip_place_id
                 ) l
             ) w on true
             where \(condition)
@@ -241,7 +256,7 @@ extension Transaction {
             case .page(let after, _):
                 """
                 (\(after)::uuid is null or b.id > \(after))
-                    and (select s.contract_id is null from paid_service s where s.id = b.service_id) order by b.id
+                    and (select \(PaidService.inCatalogue) from paid_service s where s.id = b.service_id) order by b.id
                 """
             }
         let most = if case .page(_, let limit) = key { limit } else { 5_000 }

@@ -65,6 +65,8 @@ extension ServicePage {
         let closed: String? =
             if service.isOfContract {
                 visit.tr("This is the parents' part of a contract. To end it, terminate the contract under «Contracts».")
+            } else if service.isOfTrip {
+                visit.whenTripIsReturned
             } else if !maySubscribe {
                 visit.tr("Only the guardian who let you in to the child's money can subscribe and unsubscribe.")
             } else if running != nil || reading.isOpen(service) && !isFull {
@@ -79,7 +81,7 @@ extension ServicePage {
             title: service.title, child: visit.childName(reading.account),
             accent: visit.viewer.children.first { $0.id == child }?.accent.rawValue ?? "sea",
             service: ServiceShown(service, reading, for: visit),
-            coming: (service.isOfContract ? nil : service.coming(after: today)).map {
+            coming: (service.isInCatalogue ? service.coming(after: today) : nil).map {
                 visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm))
             },
             offer: closed == nil && running == nil

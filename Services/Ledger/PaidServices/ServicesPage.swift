@@ -53,7 +53,7 @@ extension ServiceChargeShown {
             id: due.id, when: visit.format.moment(due.endedAt ?? due.madeAt, now: visit.now), what: due.what, amount: due.amount,
             amountText: visit.money(due.amount), state: state, isPaid: due.state == .paid, isWaiting: due.state == .due,
             refundPath: mayAskRefund && due.state == .paid && due.refunded < due.amount
-                && reading.service(due.serviceID)?.isOfContract != true
+                && reading.service(due.serviceID)?.isInCatalogue != false
                 ? due.chargeID.map { Routes.address("/ledger/children/{child}/charges/{charge}/refund", reading.account.personID, $0) } : nil)
     }
 }

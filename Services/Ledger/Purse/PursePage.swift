@@ -32,7 +32,7 @@ extension PursePage {
                 uniquingKeysWith: { $1 })
             // In the order in which the family's other pages show them: the chosen child, then that of the token.
             let order = visit.chosenFirst(visit.viewer.children, by: \.id).map(\.id)
-            let purchases = try tx.recentPurchases(ofEach: accounts.values.map(\.id))
+            let purchases = try tx.recentPurchases(ofEach: accounts.values.map(\.id), on: visit.today)
             let categories = try ChildCategory.of(
                 Array(accounts.values), titled: allowed[2].map(\.id), represented: allowed[3].map(\.id), visit, in: tx)
             return children.compactMap { accounts[$0.id] }
@@ -53,7 +53,7 @@ extension BalancePage {
         let child = try visit.uuid("child")
         let purse = try await database.read(keepingPlans: true) { tx -> Purse? in
             try tx.account(of: child, at: visit.now).map {
-                Purse($0, purchases: try tx.recentPurchases(of: $0.id), for: visit)
+                Purse($0, purchases: try tx.recentPurchases(of: $0.id, on: visit.today), for: visit)
             }
         }
         guard let purse else { throw Problem.notFound }

@@ -50,6 +50,7 @@ struct AskRefund {
                 """, as: Money.self, UUID.self)
         else { throw RefundRefused.noCharge }
         guard try !transaction.isOfContract(charge: chargeID) else { throw RefundRefused.ofContract }
+        guard try !transaction.isOfTrip(charge: chargeID) else { throw RefundRefused.ofTrip }
         let standing = try StandingCharge.all(lines.isEmpty ? [] : [chargeID], in: transaction).first
         let named = try standing?.refunded(amount, of: lines)
         let amount = named?.map(\.amount).total ?? amount ?? .zero

@@ -39,6 +39,7 @@ struct DecideRefund {
             return
         }
         guard try !transaction.isOfContract(charge: request.chargeID) else { throw RefundRefused.ofContract }
+        guard try !transaction.isOfTrip(charge: request.chargeID) else { throw RefundRefused.ofTrip }
         try post(request, accountID, in: transaction, outbox, at: now)
     }
 

@@ -57,6 +57,8 @@ enum RefundRefused: Error, Equatable {
     case idTaken
     /// The charge is the parents' part of a contract, which only its organisation gives back (CE-10).
     case ofContract
+    /// The price of a trip goes back by itself when it is not owed any more.
+    case ofTrip
     case noRequest
     /// Whoever asked cannot decide (AC-12: two people take part).
     case ownRequest

@@ -186,7 +186,9 @@ extension RefundFormPage {
         guard let charge, let account else { throw Problem.notFound }
         let contract: (id: UUID, organisation: String)? =
             try await charge.purchase == .service ? database.read { try $0.contract(ofCharge: chargeID) } : nil
-        let isOfContract: Bool = contract != nil
+        let isOfTrip: Bool =
+            try await charge.purchase == .service ? database.read { try $0.isOfTrip(charge: chargeID) } : false
+        let whyNot: String? = isOfTrip ? visit.whenTripIsReturned : contract.map { _ in visit.whoReturnsParentsPart }
         let left = charge.isPosted ? charge.amount - charge.refunded : .zero
         let seesMoney = powers.may(.seeMoney, child)
         // Whoever is here without seeing the money is the cashier, who has sold it.
@@ -217,11 +219,11 @@ extension RefundFormPage {
                 ? form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left)))
                 : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave it empty to give back all that is ticked.")),
             reason: form.field(RefundInputs.reason),
-            wrong: isOfContract ? visit.whoReturnsParentsPart : wrong["id"] ?? wrong[RefundInputs.lines],
+            wrong: whyNot ?? wrong["id"] ?? wrong[RefundInputs.lines],
             whomToAsk: contract.map { visit.tr("Ask the organisation: %@.", $0.organisation) },
             contractPath: powers.may(.seeContracts, child)
                 ? contract.map { Routes.address("/journal/children/{child}/contracts/{contract}", child, $0.id) } : nil,
-            isOpen: !isOfContract && left > .zero && !requests.contains { $0.state == .asked },
+            isOpen: whyNot == nil && left > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney
                 ? Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(charge.id.text)") : "/ledger/refunds")
@@ -231,6 +233,10 @@ extension RefundFormPage {
 extension Visit {
     fileprivate var whoReturnsParentsPart: String {
         tr("This is the parents' part of a contract. Only the organisation gives it back, for what it has not delivered.")
+    }
+
+    var whenTripIsReturned: String {
+        tr("This pays for a trip. It comes back by itself if the trip is cancelled or you withdraw consent in time.")
     }
 
     /// A meal with the number of its portions; for nil, the buffet's goods.
@@ -341,6 +347,7 @@ struct RefundForm {
             FieldErrors(["id": visit.tr("Its number belongs to another movement. Refuse it and have it asked for once more; nothing was given back.")])
         case .ownRequest: FieldErrors(["answer": visit.tr("You asked for it yourself: somebody else must decide.")])
         case .ofContract: FieldErrors(["id": visit.whoReturnsParentsPart])
+        case .ofTrip: FieldErrors(["id": visit.whenTripIsReturned])
         }
     }
 }

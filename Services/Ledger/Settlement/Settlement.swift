@@ -81,7 +81,9 @@ extension Transaction {
             held as (select id from account where person_id = any(array(select person_id from own))),
             line as (
                 select k.decided_at as made_at, -k.amount as moved from own cross join lateral (
-                    select decided_at, amount from charge where account_id = own.id and payee_id is not null offset 0
+                    select decided_at, amount from charge
+                    where account_id = own.id and payee_id is not null
+                        and position > \(EarlierPlace.ofCharges(of: "own.id", before: from)) offset 0
                 ) k where k.decided_at >= \(from)
                 union all
                 select t.made_at, e.amount from (

@@ -240,7 +240,7 @@ extension StatementPage.Reading {
             let accounts = open.isEmpty && receivers.isEmpty
                 ? [] : try tx.accounts(.children(Array(open.union(receivers))), at: visit.now)
             let requests = try tx.refundRequests(.charges(statement.charges, of: account.id))
-            let (purchases, hasSubsidies) = try tx.recentPurchasesAndSubsidies(of: account.id)
+            let (purchases, hasSubsidies) = try tx.recentPurchasesAndSubsidies(of: account.id, on: visit.today)
             let seesGrounds = powers.may(.seeBenefitGrounds, child)
             let categories = try ChildCategory.of(
                 [account], titled: seesGrounds ? [child] : [], represented: powers.may(.representChild, child) ? [child] : [], visit, in: tx)

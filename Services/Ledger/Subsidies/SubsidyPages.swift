@@ -128,7 +128,9 @@ extension ChildSubsidiesPage {
         let read = try await database.read { tx in
             let subsidies = try tx.subsidies(.child(child))
             return try Reading(
-                account: tx.account(of: child, at: visit.now), purchases: tx.recentPurchases(of: Account.id(of: child)), subsidies: subsidies,
+                account: tx.account(of: child, at: visit.now),
+                purchases: tx.recentPurchases(of: Account.id(of: child), on: visit.today),
+                subsidies: subsidies,
                 movements: tx.subsidyMovements(of: subsidies.map(\.id), most: 60), seesPurchases: visit.may(.seePurchases, child, in: tx),
                 seesGrounds: visit.may(.seeBenefitGrounds, child, in: tx))
         }

@@ -125,18 +125,35 @@ struct SupplierAccount: Sendable {
 extension Transaction {
     func supplierAccount(of school: UUID) throws -> SupplierAccount {
         let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
-        let lastClosed: Day? = try first(
-            "select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self)
+        let (lastClosed, lastSummed): (Day?, Day?) =
+            try first(
+                """
+                select (select max(month) from closed_month where school_id = \(school)),
+                    (select max(month) from told_month where school_id = \(school) and is_closed)
+                """, as: Day?.self, Day?.self) ?? (nil, nil)
+        // Nothing is added to a closed month, so its sums are those of its closing. Only the later months are counted.
+        let beginning: Day = SchoolZone.moscow.day(of: Date(timeIntervalSince1970: 0))
+        let counted: Day = lastSummed.map { Month(of: $0).next.first } ?? beginning
         let sums: [(Day, UUID?, Money, Money)] = try rows(
             """
             with line as materialized (
                 select movement_id, month, amount, budget from meal_line
-                where supplier_id = \(OrganisationAccount.supplier.id(of: school))
+                where supplier_id = \(OrganisationAccount.supplier.id(of: school)) and month >= \(counted)
+                    and made_at >= \(SchoolZone.moscow.start(of: counted - 1))
+            ), closed as materialized (
+                select t.month, s."categoryID" as category_id, sum(s.amount)::bigint as amount
+                from told_month t, jsonb_to_recordset(t.sums) s ("categoryID" uuid, amount bigint)
+                where t.school_id = \(school) and t.is_closed and t.month < \(counted) group by 1, 2
             )
             select month, null::uuid, sum(amount)::bigint, sum(budget)::bigint from line group by month
             union all
             select month, category_id, 0, sum(amount)::bigint from budget_part
-            where school_id = \(school) and movement_id in (select movement_id from line) group by month, category_id
+            where school_id = \(school) and month >= \(counted) and movement_id in (select movement_id from line)
+            group by month, category_id
+            union all
+            select month, null, amount, case when category_id is null then 0 else amount end from closed
+            union all
+            select month, category_id, 0, amount from closed where category_id is not null
             """, as: Day.self, UUID?.self, Money.self, Money.self)
         var months: [Day: Shares] = [:]
         for (first, category, amount, budget) in sums {
@@ -150,8 +167,12 @@ extension Transaction {
         }
         let inCash: [(Day, Money)] = try rows(
             """
+            select c.month,
+                coalesce(c.cash, \(StaffAndCash.cashSum(where: "school_id = c.school_id and month = c.month")))
+            from closed_month c where c.school_id = \(school) and c.month < \(counted)
+            union all
             select month, sum(\(CashSales.signedAmount))::bigint from cash_movement
-            where school_id = \(school) group by month
+            where school_id = \(school) and month >= \(counted) group by month
             """, as: Day.self, Money.self)
         for (first, cash) in inCash { months[first] = (months[first] ?? Shares()) + Shares(amount: cash, cash: cash) }
         let acts: [SupplierAccount.Act] = months.filter { $0.value != Shares() }.sorted { $0.key < $1.key }

@@ -23,7 +23,7 @@ struct CarryServices {
             accounts: tx.rows(
                 """
                 select distinct u.account_id from paid_service s join subscription u on u.service_id = s.id
-                where s.school_id = \(school) and s.contract_id is null
+                where s.school_id = \(school) and \(PaidService.inCatalogue)
                     and (u.ends_on is null or u.may_resume or u.ended_by_change = \(change.changeID))
                 """, as: UUID.self))
         try tx.execute("select from paid_service where school_id = \(school) and classes <> '{}' order by id for update")
@@ -66,7 +66,7 @@ struct CarryServices {
                 coalesce(c.until_after is distinct from c.until_before and s.offered_until = c.until_after, false) as has_finished
             from paid_service s join subscription u on u.service_id = s.id join meals_account m on m.id = u.account_id
             left join carried_service c on c.change_id = \(change.changeID) and c.service_id = s.id
-            where s.school_id = \(change.schoolID) and s.contract_id is null and u.ends_on is null order by u.id
+            where s.school_id = \(change.schoolID) and \(PaidService.inCatalogue) and u.ends_on is null order by u.id
             """, as: RunningSubscription.self)
         let steps = Dictionary(change.pupils.map { ($0.personID, $0) }, uniquingKeysWith: { $1 })
         let classes = try Directory.classes(

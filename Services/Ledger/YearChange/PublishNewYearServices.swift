@@ -91,7 +91,7 @@ struct PublishNewYearServices: RepeatedWork {
                 s.grades, s.classes
             from paid_service s join subscription u on u.service_id = s.id join meals_account m on m.id = u.account_id
             left join carried_service c on c.change_id = \(change.changeID) and c.service_id = s.id
-            where s.school_id = \(change.schoolID) and s.contract_id is null and s.closed_at is null
+            where s.school_id = \(change.schoolID) and \(PaidService.inCatalogue) and s.closed_at is null
                 and (u.ends_on is null or u.ended_by_change = \(change.changeID))
                 and coalesce(
                     case when u.ends_on is not null and c.service_id is not null then c.until_before

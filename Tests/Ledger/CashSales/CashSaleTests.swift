@@ -79,6 +79,8 @@ extension SchoolOfTests {
             try $0.supplierAccount(of: school.school)
         }
         #expect(account.debt() == .zero && account.dues.open.isEmpty && account.dues.ahead.isEmpty)
+        let cash: [Money] = account.acts.map(\.shares.cash)
+        #expect(cash.total == standing, "seed \(seed)")
         #expect(try await school.firstDifference() == nil)
     }
 

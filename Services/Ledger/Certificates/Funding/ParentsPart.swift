@@ -54,7 +54,7 @@ struct ParentsPart {
             if ofMonth.contains(where: { writtenOff.contains($0.id) }) { continue }
             let owed = month.parentsOwed
             if let due = ofMonth.first(where: { $0.state != .lapsed }) {
-                if due.state == .paid { try giveBack(due.amount - due.refunded - owed, of: due, account, in: transaction, outbox, at: now) }
+                if due.state == .paid { try giveBack(due.amount - due.refunded - owed, of: due, in: transaction, outbox, at: now) }
                 guard due.state == .due, due.amount > owed else { continue }
                 // What is owed never changes: a lower sum is owed in its place.
                 try transaction.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(due.id)")
@@ -91,26 +91,10 @@ struct ParentsPart {
     }
 
     private func giveBack(
-        _ amount: Money, of due: ServiceDue, _ account: Account, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
+        _ amount: Money, of due: ServiceDue, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
-        guard amount > .zero, let charge = due.chargeID,
-            let provider = try transaction.first("select payee_id from charge where id = \(charge)", as: UUID.self)
-        else { return }
-        let id = UUID.derived(from: charge, "refund.\(due.refunded.kopecks)")
-        try transaction.post(
-            Posting(
-                id: id, kind: .refund, accountID: account.id, amount: amount, day: account.today, what: due.what, by: nil,
-                refund: .init(chargeID: charge, saleID: due.id, purchase: .service, device: nil),
-                legs: [.meals(account.id, amount), .organisation(provider, -amount)]),
-            at: now)
-        try transaction.execute("update charge set refunded = refunded + \(amount) where id = \(charge)")
+        let giveBack = GiveBackDue(due: due, amount: amount, child: funding.child, by: funding.organisationID)
+        guard let id = try giveBack.run(in: transaction, outbox, at: now) else { return }
         try transaction.execute("insert into funding_refund (id, contract_id, amount) values (\(id), \(funding.contractID), \(amount))")
-        guard let after = try transaction.account(of: funding.child, at: now) else { return }
-        try outbox.publish(
-            ServiceRefunded(
-                refundID: id, chargeID: charge, dueID: due.id, personID: funding.child, amount: amount, what: due.what, reason: "",
-                askedBy: funding.organisationID, confirmedBy: funding.organisationID, postedAt: now, account: after.state),
-            in: transaction)
-        try outbox.publish(AccountChanged(account: after.state), in: transaction)
     }
 }
