@@ -28,6 +28,7 @@ import Web
         DirectoryParts.hearing(queue: "journal.directory", placed: placed), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
         WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
+        WhenTripPlaceChanges.hearing,
     ] }
 
     private static func placed(_ placed: DirectoryParts.Placed, in tx: borrowing Transaction, _ outbox: Outbox) throws {
@@ -64,6 +65,7 @@ import Web
             ArchiveRound(database: parts.database, pages: parts.pages, logger: parts.logger),
             StandingRound(database: parts.database, logger: parts.logger),
             PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            SumMarks(database: parts.database, logger: parts.logger),
             WarnOfTermRisks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReminderRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             PublishYearResults(database: parts.database, outbox: parts.outbox, logger: parts.logger),

@@ -52,6 +52,7 @@ enum WhatIsKept {
         KeptTable(
             "absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"],
             hides: ["meals_cancelled_on", "meals_cooked_on", "meals_version"], isForGuardians: true, .deleted),
+        KeptTable("trip_place", about: ["person_id"], .deleted),
         KeptTable("lesson_release", about: ["person_id"], merely: ["given_by"], .kept(classJournal)),
         // Certificates on notes: they go with the note, too.
         KeptTable("attached_file", about: ["added_by"], shown: { reading, _ in files(for: reading) }, .deleted),
@@ -130,6 +131,8 @@ enum WhatIsKept {
         KeptTable("term_risk", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("pupil_average", about: ["person_id"], .deleted),
         KeptTable("stale_average", about: ["person_id"], .deleted),
+        KeptTable("mark_sum", about: ["person_id"], .deleted),
+        KeptTable("stale_mark_sum", about: ["person_id"], .deleted),
     ]
 
     /// What a teacher has taken back is read by nobody.

@@ -63,6 +63,12 @@ def test_a_family_prints_what_is_folded_under_the_full_name(visitor, demo, famil
     page = mother.go(f"/journal/children/{child}/portfolio")
     expect(page.locator("details:not([open]) table").first).to_be_attached()
     assert surname in printed_whole(page)
+    # The report card has no dates before it is unfolded or printed.
+    year = demo.ask("select extract(year from min(starts_on)) from journal.term")[0][0]
+    mother.go(f"/journal/children/{child}/results?period={year}")
+    expect(page.locator(".log time")).to_have_count(0)
+    text = "".join(text_of(page.pdf(format="A4")).split())
+    assert page.locator(".log time").first.text_content() in text and "Датыиработы" not in text
     # Only its switch names a statement's period.
     period = mother.go(f"/ledger/children/{child}/statement").locator(".pager b").inner_text()
     assert "".join(period.split()) in "".join(text_of(page.pdf(format="A4")).split())

@@ -82,6 +82,7 @@ def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any
     assert day
     card = visitor("guardian").go(f"/journal/children/{family[0]['id']}/results?period={school_year(day)}")
     subject = card.locator("main details", has_text="Окружающий мир").first
+    subject.locator("summary").click()
     expect(subject).to_contain_text("исправлено с 3 на 4")
 
 

@@ -100,10 +100,12 @@ struct ExportInventory: Sendable {
             organisation programme_time plan_use
             """,
             .working: """
+            trip_place
             timetable_slot class_day past_place gate_passage discrepancy term_standing meal_cut_off school_hours
             school_days calendar_event marks_stamp timetable_stamp pupil_average stale_average certificate_account
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file
+            mark_sum stale_mark_sum
             """,
         ])
 
@@ -151,7 +153,7 @@ struct ExportInventory: Sendable {
             .working: """
             presence library_leaver wardrobe_coat list_change list_school list_user allow_list allow_list_version
             allow_list_entry list_delivery unsent_gate_mode class_hours noted_absence controller_memory
-            former_card_status uptime
+            former_card_status uptime trip_place
             """,
         ])
 
@@ -177,6 +179,7 @@ struct ExportInventory: Sendable {
             closed_register closed_register_line register_payment
             """,
             .details: """
+            trip_place trip_refund
             charge refund_request desk_day partner_payment partner_conflict partner_cancel register_day register_line
             register_decision statement_payment card_payment card_refund card_difference card_advance card_offset
             auto_debit
@@ -190,6 +193,7 @@ struct ExportInventory: Sendable {
             organisation_movement organisation_balance allowance school_calendar known_bans known_till rolled_charges
             booked_day books_check subsidy_review certificate_told meal_category meal_entitlement told_month
             supplier_paid desk_transfer meal_transfer account_to_recount shop_standing card_recheck card_comparison
+            organisation_entry
             """,
         ])
 
@@ -199,8 +203,14 @@ struct ExportInventory: Sendable {
             .secrets: "push_device push_key access_letter",
             .personal: """
             message message_copy appeal appeal_entry letter_choice alert_choice alert_reader information_application
+            evening evening_offer evening_meeting evening_wait
             """,
-            .records: "announcement announcement_reading news_story school_event",
+            .records: """
+            announcement announcement_reading news_story school_event
+            trip trip_answer trip_contact trip_place trip_payment
+            question question_answered
+            poll poll_answer
+            """,
             .settings: "school_page",
             .working: """
             notice class_day lesson_record child_account contact digest staff_notice consent letter alert ping

@@ -85,7 +85,7 @@ package struct GradebookForm {
                 }
             }
             guard merge.undecided.isEmpty else { return .undecided(merge.undecided) }
-            cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, pupils, in: tx).explain($0) }
+            cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, pupils, timetable, in: tx).explain($0) }
             if let errors = Self.nameless(works, cells, known, visit) { return .refused(errors) }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try RecordLesson(

@@ -153,21 +153,26 @@ extension GradebookPage {
                     of: learners.classID, near: learners.only?.held.day ?? day, number: learners.only?.held.number ?? asked,
                     where: { learners.allow($0) && (wanted == nil || $0.subject == wanted) })
             else { throw Problem.notFound }
-            learners = try learners.at(key, in: tx)
-            let own = { [learners] (other: SchoolTimetable.Slot) in learners.allow(other) && other.subject == slot.subject }
+            let own = { [learners] (other: SchoolTimetable.Slot) in
+                other.subject == slot.subject && learners.allow(other)
+            }
             // A substitute knows this lesson alone.
             let term =
                 try learners.only == nil
                 ? TermLessons(around: key, slot.subject, learners, timetable, visit, where: own, in: tx) : TermLessons.none
             let open = try term.open ?? WrittenLesson.find(key.lessonID, in: tx)
+            let others: [UUID] = (term.before + term.after).map(\.id)
+            let cells: [UUID: [UUID: LessonCells]] = try LessonCells.of(others + [key.lessonID], in: tx)
+            learners = try learners.at(key, cells: cells[key.lessonID] ?? [:], in: tx)
             return Reading(
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
                 learners: learners, slot: slot, key: key, term: term,
-                open: open, notes: try NotesOfLesson(key, learners.pupils, in: tx),
-                cells: try LessonCells.of(term.all.map(\.id) + [key.lessonID], in: tx),
+                open: open, notes: try NotesOfLesson(key, learners.pupils, timetable, in: tx),
+                cells: cells,
                 isRollDue: try RollCall.isDue(key, timetable, visit, in: tx),
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
-                standing: try LessonStanding(key, slot.subject, learners, timetable.calendar, visit, in: tx),
+                standing: try LessonStanding(
+                    key, slot.subject, learners, timetable.calendar, term, cells: cells, visit, in: tx),
                 releases: try Releases(
                     of: learners.pupils.map(\.id), from: term.before.first?.day ?? key.day, to: term.after.last?.day ?? key.day, in: tx),
                 offer: try PlanOffer(key, slot.subject, timetable, today: visit.today, in: tx),
@@ -223,9 +228,10 @@ extension GradebookPage {
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,
                 remarks: Routes.address("/journal/children/{child}/remarks", pupil.id, query: ["lesson": lessonKey]),
                 history: Routes.address("/journal/children/{child}/written-marks", pupil.id, query: ["subject": read.slot.subject]),
-                average: read.standing.average(of: pupil.id, visit), explained: read.standing.explanation(of: pupil.id, visit),
+                average: read.standing.averages.average(of: pupil.id).text(visit.language) ?? "",
+                explained: read.standing.averages.explanation(of: pupil.id, visit.language),
                 isLong: value.count > 3,
-                away: note.map { AbsenceWords.reason($0.reason, visit) }
+                away: note.map { AbsenceWords.reason(of: $0, visit) }
                     ?? release.map { visit.tr("released until %@", visit.format.date($0.until)) },
                 placeholder: release.map { _ in Release.sign },
                 further: further.isEmpty ? nil : .init(cells: further), gone: read.learners.roll.departure(of: pupil, visit),
@@ -302,18 +308,17 @@ extension GradebookPage {
 
     /// `ноя`.
     static func month(_ day: Day, _ visit: Visit) -> String {
-        String(visit.format.date(day).split(separator: "\u{A0}").last?.prefix(3) ?? "")
+        String(visit.format.date(day).unicodeScalars.drop { $0 != "\u{A0}" }.dropFirst().prefix(3))
     }
-
-    private static let failsByDigit = Dictionary(uniqueKeysWithValues: (1...5).map { ("\($0)", MarkValue.hasFailing("\($0)")) })
 
     /// Whether he was there stands with the lesson's first work, beside a mark that he has all the same (MK-3).
     static func cell(_ cells: LessonCells?, place: Int = LessonWork.first, isReleased: Bool = false) -> Cell {
         // Most cells are empty, and most of the others hold one digit.
         if cells == nil, !isReleased { return Cell(text: "", shown: "", isBad: false, isAbsence: false, note: nil) }
         if cells?.attendance == nil, let given = cells?.marks[place]?.given, given.count == 1, given[0].part == 1,
-            let isBad = failsByDigit[given[0].value]
+            given[0].value.utf8.count == 1
         {
+            let isBad: Bool = MarkValue.hasFailing(given[0].value)
             let (value, comment) = (given[0].value, given[0].comment)
             return Cell(text: value, shown: value, isBad: isBad, isAbsence: false, note: comment, hasComment: comment != nil)
         }

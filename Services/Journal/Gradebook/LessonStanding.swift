@@ -37,8 +37,7 @@ struct LessonStanding: Sendable {
     private let key: LessonKey
     private let subject: String
     private let period: StudyPeriods.Period
-    /// The period's marks by pupil.
-    private let marks: [UUID: [WorkMark]]
+    let averages: GradebookAverages
     private let planned: String?
     private let carried: [String]
     private let lock: LessonLock
@@ -46,11 +45,11 @@ struct LessonStanding: Sendable {
     private let isSubstitute: Bool
     private let tasks: String
     private let taskCount: Int
-    private let rules: AssessmentRules
 
+    /// - Parameter cells: those of the term's lessons, by lesson and pupil.
     init(
-        _ key: LessonKey, _ subject: String, _ learners: Learners, _ calendar: SchoolCalendar, _ visit: Visit,
-        in tx: borrowing Transaction
+        _ key: LessonKey, _ subject: String, _ learners: Learners, _ calendar: SchoolCalendar, _ term: TermLessons,
+        cells: [UUID: [UUID: LessonCells]], _ visit: Visit, in tx: borrowing Transaction
     ) throws {
         self.key = key
         self.subject = subject
@@ -58,21 +57,16 @@ struct LessonStanding: Sendable {
         self.period = period
         group = learners.part
         isSubstitute = learners.only != nil
-        // A substitute knows this lesson alone.
-        marks = learners.only == nil ? try learners.marks(in: subject, of: period, today: visit.today, in: tx) : [:]
+        averages =
+            try learners.only != nil
+            ? GradebookAverages(rules: AssessmentRules.of(school: learners.school, in: tx))
+            : GradebookAverages(
+                of: learners, in: subject, period, lessons: term.written, cells: cells, today: visit.today, in: tx)
         planned = try ControlWork.planned(for: key, subject, in: tx)
         carried = try CarriedHomework.notices(for: key, subject, learners, visit, in: tx)
         lock = try LessonLock(visit, learners.home, calendar, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)
         taskCount = try ExtraHomework.of(key, in: tx).count
-        rules = try AssessmentRules.of(school: learners.school, in: tx)
-    }
-
-    func average(of pupil: UUID, _ visit: Visit) -> String { marks[pupil].flatMap { Average($0, by: rules).text(visit.language) } ?? "" }
-
-    /// Returns how a pupil's average is calculated; nil if no mark counts.
-    func explanation(of pupil: UUID, _ visit: Visit) -> String? {
-        marks[pupil].flatMap { Average.explanation($0, visit.language, by: rules) }
     }
 
     /// Default values for the work's title and weight, taken from the planned control work; empty if none is planned.
@@ -88,6 +82,7 @@ struct LessonStanding: Sendable {
             register: TeacherAddress.register(key.classID, group: group, query: query),
             pdf: TeacherAddress.printedRegister(key.classID, group: group, query: ["period": period.key, "subject": subject]), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,
-            lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit), givesOnes: rules.givesOnes)
+            lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit),
+            givesOnes: averages.rules.givesOnes)
     }
 }

@@ -88,17 +88,19 @@ extension RegisterPage {
                     address: address(lesson))
             }
         }
+        let works: [(day: Day, place: Int, cells: [UUID: LessonCells])] = read.lessons.flatMap { lesson in
+            lesson.works.keys.sorted().map { (lesson.day, $0, read.cells[lesson.id] ?? [:]) }
+        }
         rows = learners.pupils.enumerated().map { index, pupil in
             Row(
                 number: index + 1, name: pupil.listedName,
-                cells: read.lessons.flatMap { lesson in
+                cells: works.map { work in
                     let isReleased =
-                        !learners.roll.hasGone(pupil.id, by: lesson.day)
-                        && read.releases.release(of: pupil.id, from: read.subject, on: lesson.day) != nil
-                    return lesson.works.keys.sorted().map {
-                        Self.cell(read.cells[lesson.id]?[pupil.id], place: $0, isReleased: isReleased)
-                    }
-                }, average: read.averages[pupil.id]?.text(visit.language) ?? "", result: read.results[pupil.id] ?? "",
+                        read.releases.release(of: pupil.id, from: read.subject, on: work.day) != nil
+                        && !learners.roll.hasGone(pupil.id, by: work.day)
+                    return Self.cell(work.cells[pupil.id], place: work.place, isReleased: isReleased)
+                }, average: read.averages.average(of: pupil.id).text(visit.language) ?? "",
+                result: read.results[pupil.id] ?? "",
                 stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, visit))
         }
         lessons = read.lessons.map {
@@ -109,8 +111,8 @@ extension RegisterPage {
             let names = learners.pupils.filter { !learners.roll.hasGone($0.id, by: visit.today) && isMeant($0) }.map(\.listedName)
             return names.isEmpty || read.lessons.isEmpty || period.ends < visit.today ? nil : names.joined(separator: ", ")
         }
-        few = names { (read.averages[$0.id]?.count ?? 0) < read.fewestMarks }
-        owing = names { read.owing.contains($0.id) }
+        few = names { read.averages.average(of: $0.id).count < read.averages.rules.fewestMarks }
+        owing = names { read.averages.owing.contains($0.id) }
     }
 
     /// Returns a pupil's cell as the register shows it: «н» for any absence, and no sign for lateness (AB-5).
@@ -152,11 +154,9 @@ extension RegisterPage {
         let lastDay: Day
         let lessons: [WrittenLesson]
         let cells: [UUID: [UUID: LessonCells]]
-        let averages: [UUID: Average]
+        let averages: GradebookAverages
         let results: [UUID: String]
         let releases: Releases
-        let fewestMarks: Int
-        let owing: Set<UUID>
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let chosen = try Choice(visit, in: tx)
@@ -176,9 +176,8 @@ extension RegisterPage {
             learners = try learners.listing(roll.pupils(from: period.firstDay, to: lastDay).union(cells.values.flatMap(\.keys)), in: tx)
             self.learners = learners
             let people = learners.pupils.map(\.id)
-            let marks = try learners.marks(in: subject, of: period, today: visit.today, in: tx)
-            let rules = try AssessmentRules.of(school: learners.school, in: tx)
-            averages = marks.mapValues { Average($0, by: rules) }
+            averages = try GradebookAverages(
+                of: learners, in: subject, period, lessons: lessons, cells: cells, today: visit.today, in: tx)
             let part = period.part
             results = Dictionary(
                 try SubjectResult.of(people, years: [period.year], part: part, subject: subject, in: tx)
@@ -186,8 +185,6 @@ extension RegisterPage {
                     .filter { !roll.hasGone($0.personID, by: min(end, visit.zone.day(of: $0.at))) }
                     .map { ($0.personID, $0.value) }, uniquingKeysWith: { first, _ in first })
             releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
-            fewestMarks = rules.fewestMarks
-            owing = Set(marks.values.joined().filter { $0.owed != nil && $0.owed?.homework == nil }.map(\.personID))
         }
     }
 }

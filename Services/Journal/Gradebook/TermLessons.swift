@@ -26,7 +26,8 @@ struct TermLessons: Sendable {
     let before: [Lesson]
     let after: [Lesson]
 
-    var all: [Lesson] { before + after }
+    /// The recorded ones, the open one too.
+    var written: [WrittenLesson] { (before.map(\.written) + [open] + after.map(\.written)).compactMap(\.self) }
 
     static let none = TermLessons(open: nil, before: [], after: [])
 }

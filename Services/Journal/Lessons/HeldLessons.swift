@@ -43,10 +43,16 @@ extension SchoolTimetable {
     func slots(of schoolClass: UUID, on day: Day, written: [WrittenLesson], all: Bool = false) -> [Slot] {
         let plan = plan(of: schoolClass, on: day)
         let slots = plan.filter { all || $0.isHeld }
-        guard !written.isEmpty else { return slots }
+        let changed = changed(on: day)
+        // Nearly every lesson is as planned, and that spares deriving the identifiers.
+        let isAsPlanned: Bool = written.allSatisfy { lesson in
+            plan.contains {
+                $0.number == lesson.number && $0.part?.id == lesson.groupID && $0.subject == lesson.subject
+            }
+        }
+        guard !written.isEmpty, !isAsPlanned || !changed.isEmpty else { return slots }
         let known = Dictionary(
             plan.map { ($0.key(in: schoolClass, on: day).lessonID, $0.subject) }, uniquingKeysWith: { first, _ in first })
-        let changed = changed(on: day)
         let others = written.filter { lesson in
             known[lesson.id] != lesson.subject && !changed.contains(lesson.id) && lesson.groupID.map { part($0) != nil } ?? true
         }

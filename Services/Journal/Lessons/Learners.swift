@@ -60,8 +60,12 @@ package struct Learners: Sendable {
 
     /// Returns a copy that lists one lesson's pupils: the members on its day, and anybody with an entry in it.
     /// A pupil who left that afternoon has such an entry.
-    func at(_ lesson: LessonKey, in transaction: borrowing Transaction) throws -> Learners {
-        let written = try LessonCells.of(lesson.lessonID, in: transaction).keys
+    ///
+    /// - Parameter cells: the lesson's cells by pupil, if they have been read already.
+    func at(
+        _ lesson: LessonKey, cells: [UUID: LessonCells]? = nil, in transaction: borrowing Transaction
+    ) throws -> Learners {
+        let written = try (cells ?? LessonCells.of(lesson.lessonID, in: transaction)).keys
         return try listing(roll.pupils(from: lesson.day, to: lesson.day).union(written), in: transaction)
     }
 

@@ -200,6 +200,7 @@ extension ClassTodayPage {
             let missed = day.lessons.filter { $0.isMissed == true }.map { "\($0.number)" }
             return missed.isEmpty ? visit.tr("has not come in") : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
         case .excused:
+            if let trip = day.trip(at: time) ?? day.notes.first?.trip { return trip }
             guard let note = day.notes.first else {
                 return day.lessons.contains { $0.reason == .illness } ? visit.tr("ill") : visit.tr("a valid reason")
             }

@@ -4,6 +4,15 @@ import Web
 ///
 /// Proposals compare the fraction; only the shown number is rounded.
 package struct Average: Sendable, Equatable {
+    /// What one mark adds to an average.
+    struct Addend: Sendable {
+        let number: Int
+        let tenths: Int
+        /// How many attempts share the weight, and which of them this is.
+        var sharers: Int = 1
+        var attempt: Int = 1
+    }
+
     /// The sum of each mark times its weight in tenths; this and `weights` are scaled by ``unit``.
     private(set) var sum = 0
     /// The weights, in tenths.
@@ -24,16 +33,24 @@ package struct Average: Sendable, Equatable {
         for mark in marks { add(mark) }
     }
 
+    init(of addends: [Addend], by rules: AssessmentRules) {
+        thresholds = rules.thresholds
+        for addend in addends { add(addend) }
+    }
+
     /// Creates an average from totals that a SQL query computed, with weights in sixths of a tenth.
     init(sum: Int, sixths: Int, count: Int, by rules: AssessmentRules) {
         (self.sum, weights, unit, self.count, thresholds) = (sum, sixths, 6, count, rules.thresholds)
     }
 
     mutating func add(_ mark: WorkMark) {
-        guard let number = mark.countedNumber else { return }
-        add(number, tenths: mark.tenths, sharedBy: mark.sharers)
+        if let addend = mark.addend { add(addend) }
+    }
+
+    private mutating func add(_ addend: Addend) {
+        add(addend.number, tenths: addend.tenths, sharedBy: addend.sharers)
         // All attempts together are one mark.
-        if mark.sharers > 1, mark.attempt > 1, mark.tenths > 0 { count -= 1 }
+        if addend.sharers > 1, addend.attempt > 1, addend.tenths > 0 { count -= 1 }
     }
 
     /// Adds a mark with a weight in tenths.
@@ -81,16 +98,22 @@ extension Average {
 
     /// The calculation written out: `(5 + 4 × 3) : (1 + 3) = 17 : 4 = 4,25`; nil where nothing counts.
     static func explanation(_ marks: [WorkMark], _ language: Language, by rules: AssessmentRules = AssessmentRules()) -> String? {
-        let average = Average(marks, by: rules)
+        explanation(of: marks.compactMap(\.addend), language, by: rules)
+    }
+
+    static func explanation(of addends: [Addend], _ language: Language, by rules: AssessmentRules) -> String? {
+        let average: Average = Average(of: addends, by: rules)
         guard let result = average.text(language) else { return nil }
-        let counted = marks.compactMap { mark in
-            mark.tenths > 0 ? mark.countedNumber.map { (number: $0, weight: Self.weight(mark.tenths, by: mark.sharers, language)) } : nil
+        let counted: [Addend] = addends.filter { $0.tenths > 0 }
+        if counted.count == 1 { return "\(counted[0].number)" }
+        let shares: [String] = counted.map {
+            $0.tenths == 10 * $0.sharers ? "1" : Self.weight($0.tenths, by: $0.sharers, language)
         }
         func weight(_ tenths: Int) -> String { Self.weight(tenths, by: average.unit, language) }
-        let isPlain = counted.allSatisfy { $0.weight == "1" }
-        let top = counted.map { $0.weight == "1" ? "\($0.number)" : "\($0.number) × \($0.weight)" }.joined(separator: " + ")
-        let bottom = isPlain ? "\(counted.count)" : "(" + counted.map(\.weight).joined(separator: " + ") + ")"
-        if counted.count == 1 { return "\(counted[0].number)" }
+        let top: String = zip(counted, shares).map { $1 == "1" ? String($0.number) : "\($0.number) × \($1)" }
+            .joined(separator: " + ")
+        let bottom: String =
+            shares.allSatisfy { $0 == "1" } ? "\(counted.count)" : "(" + shares.joined(separator: " + ") + ")"
         return "(\(top)) : \(bottom) = \(weight(average.sum)) : \(weight(average.weights)) = \(result)"
     }
 }

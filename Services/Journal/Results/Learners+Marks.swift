@@ -5,8 +5,14 @@ import Postgres
 
 extension Learners {
     /// Returns the listed pupils' marks in a subject and period, by pupil, except those given elsewhere after leaving.
-    func marks(in subject: String, of period: StudyPeriods.Period, today: Day, in tx: borrowing Transaction) throws -> [UUID: [WorkMark]] {
-        let all = try WorkMark.of(pupils, subject: subject, from: period.starts, to: period.ends, today: today, in: tx)
+    ///
+    /// - Parameter known: lessons whose given marks are left out.
+    func marks(
+        in subject: String, of period: StudyPeriods.Period, besides known: [UUID] = [], today: Day,
+        in tx: borrowing Transaction
+    ) throws -> [UUID: [WorkMark]] {
+        let all: [WorkMark] = try WorkMark.of(
+            pupils, subject: subject, from: period.starts, to: period.ends, besides: known, today: today, in: tx)
         let later = all.filter { roll.hasGone($0.personID, by: $0.day) }.map(\.lessonID)
         guard !later.isEmpty else { return Dictionary(grouping: all, by: \.personID) }
         let own = try tx.rows(

@@ -12,7 +12,9 @@ package enum ResultRoutes {
         book.get("/journal/results", .seeMarks, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeMarks, database) { Routes.address("/journal/children/{child}/results", $0, query: $1) }
         }
-        book.page("/journal/children/{child}/results", .seeMarks, about: child, inputs: period) {
+        book.page(
+            "/journal/children/{child}/results", .seeMarks, about: child, inputs: period.and(ReportCardPage.open)
+        ) {
             try await ReportCardPage(for: $0, database)
         }
         book.file("/journal/children/{child}/results.xlsx", .seeMarks, about: child, holding: .names(.reportCard), inputs: period) {

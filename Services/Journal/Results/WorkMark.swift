@@ -43,11 +43,14 @@ struct WorkMark: Sendable, Equatable {
     /// The number that an average counts for this mark; nil if it is replaced or not on the five-point scale.
     var countedNumber: Int? {
         if owed != nil { return missing }
-        guard !isReplaced else { return nil }
-        // Nearly every mark is one digit.
-        if value.utf8.count == 1, let number = Int(value), (1...5).contains(number) { return number }
-        guard let value = MarkValue(value), value.scale == .five else { return nil }
-        return value.number
+        return isReplaced ? nil : Self.number(of: value)
+    }
+
+    /// The number of a mark on the five-point scale; nil on any other.
+    static func number(of value: String) -> Int? { MarkValue(value).flatMap { $0.scale == .five ? $0.number : nil } }
+
+    var addend: Average.Addend? {
+        countedNumber.map { Average.Addend(number: $0, tenths: tenths, sharers: sharers, attempt: attempt) }
     }
 
     /// Whether it stands in the homework journal and not among the others (JR-09).
@@ -57,11 +60,15 @@ struct WorkMark: Sendable, Equatable {
     ///
     /// - Parameters:
     ///   - subject: the only subject to read; nil for all.
+    ///   - known: lessons whose given marks are left out.
     ///   - today: today's date, to include owed marks; nil leaves them out.
     static func of(
-        _ pupils: [ChildRecord], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
+        _ pupils: [ChildRecord], subject: String? = nil, from: Day, to: Day, besides known: [UUID] = [],
+        today: Day? = nil, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
-        try read(pupils.map(\.id), schools(of: pupils), subject, days: (from, to), today: today, in: transaction)
+        try read(
+            pupils.map(\.id), schools(of: pupils), subject, days: (from, to), besides: known, today: today,
+            in: transaction)
     }
 
     /// Returns pupils' marks between two days, for a caller that has only the pupils' identifiers.
@@ -115,11 +122,13 @@ struct WorkMark: Sendable, Equatable {
     ///
     /// An overdue owed mark counts as the lowest mark where the school says so (MK-4).
     private static func read(
-        _ people: [UUID], _ schools: [UUID: UUID], _ subject: String?, days: (from: Day, to: Day), today: Day?,
-        in transaction: borrowing Transaction
+        _ people: [UUID], _ schools: [UUID: UUID], _ subject: String?, days: (from: Day, to: Day),
+        besides known: [UUID] = [], today: Day?, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
         let (from, to) = days
-        let givenMarks = PupilEntries.marks(in: "mark", where: "not ended", of: people, subject: subject, from: from, to: to)
+        let isWanted: SQL = known.isEmpty ? "not ended" : "not ended and lesson_id <> all(\(known))"
+        let givenMarks = PupilEntries.marks(
+            in: "mark", where: isWanted, of: people, subject: subject, from: from, to: to)
         let owedMarks = PupilEntries.marks(
             in: "owed_mark", where: "\(today)::date is not null", of: people, subject: subject, from: from, to: to)
         var marks = [WorkMark]()
@@ -129,7 +138,9 @@ struct WorkMark: Sendable, Equatable {
             select 'given' as kind, mark.person_id, day, subject, given_by_name as noted_by_name, given_at as noted_at,
                 mark.lesson_id, number, mark.place, \(LessonWork.joinedTenths) as tenths, \(LessonWork.joinedTitle) as work,
                 mark.id, mark.part, mark.attempt, mark.value, mark.shown, mark.previous, mark.previous_shown, comment, lesson.school_id,
-                (select reason from mark_change where mark_id = mark.id and changed_at = mark.given_at) as reason,
+                case when mark.previous is not null then (
+                    select reason from mark_change where mark_id = mark.id and changed_at = mark.given_at
+                ) end as reason,
                 \(isReplaced) as is_replaced, \(sharers) as sharers,
                 null::date as due_on, null as homework, null::integer as missing,
                 null as school, null::text[] as marks, null::text[] as signed_marks

@@ -2,6 +2,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Synchronization
 
 /// The lessons of a school's classes on any day: the lines that held then, the bells and the calendar put together.
 package struct SchoolTimetable: Sendable, Equatable {
@@ -56,6 +57,21 @@ package struct SchoolTimetable: Sendable, Equatable {
     private let parts: [UUID: Part]
     /// By the days that they are about.
     private let changes: [Day: [LessonChange]]
+    private let usualDays: UsualDays = UsualDays()
+
+    /// The days that have been put together: a year has few different ones, and pages ask for hundreds.
+    private final class UsualDays: Sendable, Equatable {
+        struct Key: Hashable {
+            let schoolClass: UUID
+            /// The places of the lines that hold, among those of the class.
+            let lines: [Int]
+        }
+
+        let slots: Mutex<[Key: [Slot]]> = Mutex([:])
+
+        /// It holds nothing that the timetable does not say.
+        static func == (_: UsualDays, _: UsualDays) -> Bool { true }
+    }
 
     /// - Parameter only: one class, nil for all of the school.
     package static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> SchoolTimetable {
@@ -130,20 +146,61 @@ package struct SchoolTimetable: Sendable, Equatable {
         return sorted(slots, of: schoolClass, on: day)
     }
 
+    /// Days on which a class has the same lessons in the same order.
+    struct AlikeDays: Sendable {
+        let slots: [Slot]
+        /// In the order of time.
+        var days: [Day]
+    }
+
+    /// What ``slots(of:on:)`` says of each of some days that has lessons. A year has few different days, and each is
+    /// put together once.
+    func alikeDays(of schoolClass: UUID, within days: ClosedRange<Day>) -> [AlikeDays] {
+        let own: [TimetableLine] = lines[schoolClass] ?? []
+        var found: [AlikeDays] = []
+        // The places in `found`, by the lines that hold.
+        var places: [[Int]: Int] = [:]
+        for day in days where calendar.notBeforeHorizon(day) == day {
+            let isChanged: Bool = changes[day]?.contains { classes(of: $0.group).contains(schoolClass) } ?? false
+            if isChanged || ringing.variant(on: day) != nil {
+                found.append(AlikeDays(slots: slots(of: schoolClass, on: day), days: [day]))
+            } else if let weekday = calendar.weekday(followedOn: day) {
+                let holding: [Int] = holding(among: own, on: day, following: weekday)
+                if let place = places[holding] {
+                    found[place].days.append(day)
+                } else {
+                    places[holding] = found.count
+                    found.append(AlikeDays(slots: slots(of: schoolClass, on: day), days: [day]))
+                }
+            }
+        }
+        return found.filter { !$0.slots.isEmpty }
+    }
+
+    /// The places of the lines that hold on a day which has the lessons of `weekday`.
+    private func holding(among own: [TimetableLine], on day: Day, following weekday: Int) -> [Int] {
+        let week: Int = calendar.cycleWeek(of: day)
+        return own.indices.filter {
+            own[$0].weekday == weekday && own[$0].holds(on: day) && own[$0].weeks.holds(inWeek: week)
+        }
+    }
+
     /// What the timetable alone says.
     private func usual(of schoolClass: UUID, on day: Day) -> [Slot] {
         guard let weekday = calendar.weekday(followedOn: day) else { return [] }
-        let (own, week) = (lines[schoolClass] ?? [], calendar.cycleWeek(of: day))
-        var slots: [Slot] = []
-        slots.reserveCapacity(8)
-        // By index: only the lines of the day are copied.
-        for index in own.indices where own[index].weekday == weekday && own[index].holds(on: day) {
-            let line = own[index]
-            guard line.weeks.holds(inWeek: week) else { continue }
-            let part = parts[line.group]
-            slots.append(Slot(number: line.number, subject: line.subject, rooms: line.rooms, teachers: line.teachers, part: part))
+        let own: [TimetableLine] = lines[schoolClass] ?? []
+        let holding: [Int] = holding(among: own, on: day, following: weekday)
+        guard !holding.isEmpty else { return [] }
+        // The bells of a short day may order the lessons otherwise.
+        let key: UsualDays.Key? =
+            ringing.variant(on: day) == nil ? .init(schoolClass: schoolClass, lines: holding) : nil
+        if let key, let known = usualDays.slots.withLock({ $0[key] }) { return known }
+        let unsorted: [Slot] = holding.map { own[$0] }.map {
+            Slot(number: $0.number, subject: $0.subject, rooms: $0.rooms, teachers: $0.teachers, part: parts[$0.group])
         }
-        return sorted(slots, of: schoolClass, on: day)
+        let slots: [Slot] = sorted(unsorted, of: schoolClass, on: day)
+        if let key { usualDays.slots.withLock { $0[key] = slots } }
+        return slots
     }
 
     /// In the order in which they begin (LS-11); by their numbers where a bell is missing.
@@ -263,10 +320,11 @@ package struct SchoolTimetable: Sendable, Equatable {
     func step(from key: LessonKey, by direction: Int, where fits: (Slot) -> Bool) -> LessonKey? {
         for distance in 0...Self.farthest {
             let day = key.day + direction * distance
-            let fitting = slots(of: key.classID, on: day).filter { slot in
-                fits(slot) && (distance > 0 || (slot.number - key.number) * direction > 0)
+            let all: [Slot] = slots(of: key.classID, on: day)
+            func isNext(_ slot: Slot) -> Bool {
+                (distance > 0 || (slot.number - key.number) * direction > 0) && fits(slot)
             }
-            guard let slot = direction > 0 ? fitting.first : fitting.last else { continue }
+            guard let slot = direction > 0 ? all.first(where: isNext) : all.last(where: isNext) else { continue }
             return slot.key(in: key.classID, on: day)
         }
         return nil

@@ -97,7 +97,7 @@ extension TimetableSnapshot {
         var today: Day?
     }
 
-    /// The maximum number of cached schools. A school of a thousand pupils takes one or two megabytes.
+    /// The maximum number of cached schools. A school of a thousand pupils takes two or three megabytes.
     private static let capacity = 200
     private static let cache = Mutex<[UUID: (stamp: Stamp, snapshot: TimetableSnapshot)]>([:])
 

@@ -38,7 +38,7 @@ import Web
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
             #expect(try await teacher.post(wednesday, [cell: "зачёт"]).status == .seeOther)
             #expect(try await teacher.post(school.lesson, [cell: "17/20", "work": "Тест", "weight": "2"]).status == .seeOther)
-            let page = try await mother.get(card).body
+            let page = try await mother.get(card + "?open=all").body
             for text in ["зач", "17 из 20", "4,00", "2 оценки по 1 предмету"] { #expect(page.contains(text), "\(text)") }
             // Nothing has changed: nothing is told again.
             let told = try await school.database.rows("select count(*) from outbox where type = 'journal.mark.changed.v1'", as: Int.self)
@@ -133,11 +133,13 @@ import Web
             }
             for _ in 1...2 { #expect(try await teacher.post(path, form).status == .seeOther) }
             #expect(try await teacher.post(school.lesson, [cell: "2"]).status == .seeOther)
-            let page = try await mother.get(card).body
+            let page = try await mother.get(card + "?open=all").body
             for text in ["(5 + 4 + 4 + 2) : 4 = 15 : 4 = 3,75", "Лицей № 5", "другая школа"] { #expect(page.contains(text), "\(text)") }
             // Who sets the mark of the period sees them in its average.
             let results = try await teacher.get("/journal/classes/\(school.schoolClass.text)/results" + School.biology)
             #expect(results.body.contains("3,75"))
+            let gradebook = try await teacher.get(school.gradebook + School.biology)
+            #expect(gradebook.body.contains("(5 + 4 + 4 + 2) : 4 = 15 : 4"))
             #expect(try await mother.get(path).status == .notFound)
 
             let director = try await school.reader(school.director, client)

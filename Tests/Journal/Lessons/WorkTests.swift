@@ -175,8 +175,9 @@ import Web
             #expect(try await school.database.rows("select tenths from further_work", as: Int.self) == [30])
             #expect(try await teacher.post(school.lesson, ["was-2-\(school.masha.text)": "", second: "4/3"]).status == .seeOther)
             for text in ["(5 + 4 × 3 + 3 × 3) : (1 + 3 + 3) = 26 : 7 = 3,71", "Контрольная «Клетка»", "3 оценки по 1 предмету"] {
-                #expect(try await mother.get(card).body.contains(text), "\(text)")
+                #expect(try await mother.get(card + "?open=all").body.contains(text), "\(text)")
             }
+            #expect(try await teacher.get(page).body.contains("(5 + 4 × 3 + 3 × 3) : (1 + 3 + 3) = 26 : 7 = 3,71"))
             #expect(try await mother.get(school.diary).body.contains("5; 4/3: Контрольная «Клетка»"))
 
             // Another writes there meanwhile: he is asked, as in any cell.
@@ -185,7 +186,10 @@ import Web
             #expect(try await director.post(school.lesson, retake).status == .seeOther)
             let asked = try await teacher.post(school.lesson, ["was-2-\(school.masha.text)": "4/3", second: "4/4"])
             #expect(asked.status == .conflict && asked.body.contains("«4/3→5»") && asked.body.contains("name=\"take-\(second)\""))
-            let read = try await mother.get(card).body
+            // The gradebook counts a lesson with a retake by the school's rule, and once.
+            #expect(try await teacher.get(page).body.contains("(5 + 4 × 3 + 5 × 3) : (1 + 3 + 3) = 32 : 7 = 4,57"))
+            #expect(try await teacher.get(page.replacing("/gradebook", with: "/register")).body.contains(">4,57<"))
+            let read = try await mother.get(card + "?open=all").body
             #expect(read.contains("3→5") && read.contains("пересдача") && read.contains("не считается") && read.contains("32 : 7 = 4,57"))
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.mark.changed.v1' order by seq", as: String.self)
@@ -235,7 +239,7 @@ import Web
             #expect(try await teacher.post(school.lesson, form).status == .seeOther)
             let page = try await mother.get(card + "/homework")
             #expect(page.status == .ok && page.body.contains("нет рисунка") && page.body.contains("mark--2"))
-            let report = try await mother.get(card).body
+            let report = try await mother.get(card + "?open=all").body
             #expect(!report.contains("нет рисунка") && report.contains("1 оценка по 1 предмету"))
             let pupil = try await school.reader(school.masha, client, isPupil: true)
             #expect(try await pupil.get(card + "/homework").status == .ok)

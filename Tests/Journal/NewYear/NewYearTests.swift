@@ -63,7 +63,8 @@ import Web
             for address in [turning.page, turning.page + "/week"] { #expect(try await head.post(address, [:]).status == .seeOther) }
 
             let family = try await school.reader(school.otherMother, client, kids: [turning.younger[0], turning.graduates[0]])
-            #expect(try await family.get("/journal/children/\(turning.graduates[0].text)/results").body.contains("за скелет"))
+            let card = try await family.get("/journal/children/\(turning.graduates[0].text)/results?open=all")
+            #expect(card.body.contains("за скелет"))
             let gone = try await family.get("/journal/children/\(turning.graduates[0].text)/diary?week=2026-09-07")
             #expect(gone.status == .ok && !gone.body.contains("Биология"))
             let diary = try await family.get("/journal/children/\(turning.younger[0].text)/diary?week=2026-08-31")

@@ -46,7 +46,7 @@ import Web
             #expect(try await school.database.rows("select subject || ' ' || value from result", as: String.self) == ["Поведение неуд"])
             #expect(try await school.database.rows("select retakes from assessment_rule", as: String.self) == ["better"])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            let card = try await mother.get("/journal/children/\(school.masha.text)/results").body
+            let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all").body
             #expect(card.contains("неуд") && !card.contains("дрался"))
         }
     }

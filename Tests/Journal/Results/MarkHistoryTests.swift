@@ -40,7 +40,7 @@ import Web
         try await school.serve(at: School.noon + 3 * 3600) { [school, marks, written, lesson] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let address = marks + "?lesson=\(lesson.text)"
-            for page in [school.diary, "/journal/children/\(school.masha.text)/results"] {
+            for page in [school.diary, "/journal/children/\(school.masha.text)/results?open=all"] {
                 let seen = try await mother.get(page)
                 Self.isWhole(seen)
                 #expect(seen.body.contains("href=\"\(address)\""), "\(page)")
@@ -70,7 +70,7 @@ import Web
         try await write("", after: 1)
         try await school.serve(at: School.noon + 2 * 3600) { [school, marks] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            let card = try await mother.get("/journal/children/\(school.masha.text)/results")
+            let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all")
             Self.isWhole(card)
             #expect(card.body.contains("оценка 2 убрана") && card.body.contains("<del>2</del>"))
             #expect(try await !mother.get(school.diary).body.contains("<del>2</del>"))
@@ -82,7 +82,8 @@ import Web
         try await school.serve(at: School.noon + 4 * 3600) { [school, marks] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.get(marks + School.biology).body.contains("снова поставлена оценка 4"))
-            #expect(try await !mother.get("/journal/children/\(school.masha.text)/results").body.contains("оценка 2 убрана"))
+            let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all")
+            #expect(!card.body.contains("оценка 2 убрана"))
         }
     }
 

@@ -64,7 +64,7 @@ import Web
 
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let card = "/journal/children/\(school.masha.text)/results"
-            let page = try await mother.get(card).body
+            let page = try await mother.get(card + "?open=all").body
             #expect(page.contains("(5 + 3 + 5) : 3 = 13 : 3 = 4,33") && page.contains("другая школа"))
             let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).xlsx")
             defer { try? FileManager.default.removeItem(at: file) }

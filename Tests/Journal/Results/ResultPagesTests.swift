@@ -44,8 +44,18 @@ import Web
             #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status == .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.get("/journal/results").location == card)
-            let page = try await mother.get(card)
+            let folded = try await mother.get(card)
+            Self.isWhole(folded)
+            #expect(folded.body.contains("17 : 4 = 4,25") && !folded.body.contains("за доску"))
+            let link: String? = folded.body.firstMatch(of: /href="([^"#]*open=[^"#]*)#/).map { String($0.1) }
+            let unfolded: String = try #require(link).replacing("&amp;", with: "&")
+            #expect(try await school.reader(school.otherMother, client).get(unfolded).status == .notFound)
+            let json: String = try await mother.get(card + ".json").body
+            #expect(json.contains("вес 3 · за доску") && json.contains("\"marks\":[{"))
+            let page = try await mother.get(unfolded)
             Self.isWhole(page)
+            let opened: Int = page.body.matches(of: /id="subject-\d+" open>/).count
+            #expect(opened == 1)
             for text in [
                 "2-я четверть", "Контрольная «Клетка»", "вес 3 · за доску", "18.11", "исправлено с 3 на 5",
                 "(4 × 3 + 5) : (3 + 1) = 17 : 4 = 4,25", "2 оценки по 1 предмету", "оценок нет",
@@ -198,7 +208,7 @@ import Web
             #expect(
                 years.body.contains("исправлено с 3 на 4") && years.body.contains("не учтена работа") && years.body.contains("<del>3</del>")
             )
-            let corrected = try await mother.get(card).body
+            let corrected = try await mother.get(card + "?open=all").body
             #expect(corrected.contains("исправлено с 4 на 5") && corrected.contains("опечатка"))
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.result.changed.v1' order by seq", as: String.self)

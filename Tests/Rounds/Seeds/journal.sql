@@ -47,6 +47,10 @@ select put('gradebook_reminder', 'year', '2019', 'part', 'year');
 -- served: count(*) = 0 from stale_average where person_id = own()
 select put('stale_average');
 
+-- round SumMarks fails in stale_mark_sum
+-- served: count(*) = 0 from stale_mark_sum where person_id = own()
+select put('stale_mark_sum');
+
 -- round WarnOfTermRisks fails in risk_check
 -- served: bool_and(due_at > '2021-01-01') from risk_check where class_id = own()
 select put('risk_check');

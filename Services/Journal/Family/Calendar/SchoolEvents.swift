@@ -5,7 +5,8 @@ import Kernel
 import Postgres
 import Web
 
-/// The events of a child's calendar: lessons with their changes, rooms, homework and control works; clubs; days off.
+/// The events of a child's calendar: lessons with their changes, rooms, homework and control works;
+/// clubs; trips; days off.
 enum SchoolEvents {
     /// How many days back and ahead.
     static let back = 7
@@ -43,7 +44,12 @@ enum SchoolEvents {
                 time: .from(zone.date(meeting.day, meeting.time.starts), to: zone.date(meeting.day, meeting.time.ends)),
                 title: meeting.group.title, place: meeting.room)
         }
-        return lessons + clubs + daysOff(snapshot.calendar, from: from, holidays: holidays)
+        let trips: [ICalendar.Event] = try TripPlace.of([child.id], from: from, to: today + 366, in: transaction).map {
+            ICalendar.Event(
+                id: $0.id.text, time: .from(zone.date($0.from, $0.leavesAt), to: zone.date($0.until, $0.returnsAt)),
+                title: $0.title, place: $0.destination.isEmpty ? nil : $0.destination)
+        }
+        return lessons + clubs + trips + daysOff(snapshot.calendar, from: from, holidays: holidays)
     }
 
     private static func lessons(

@@ -59,6 +59,7 @@ package struct DiaryPage: Page {
         /// Homework for a day on which its subject is not taught.
         let due: [Task]
         let absenceNotes: [NotesInShort.Line]
+        let trips: [DiaryTrip]
         /// Clubs, courses and programmes.
         let afterLessons: [DiaryClubs.Row]
         /// Why it has no lessons.
@@ -122,7 +123,10 @@ extension DiaryPage {
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, word: visit.tr("done"))
         let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, visit) }
-        let last = [7, 6].first { !clubs[$0 - 1].isEmpty } ?? (read.slots(on: monday + 5).isEmpty ? 5 : 6)
+        let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
+        let last =
+            [7, 6].first { !clubs[$0 - 1].isEmpty || !trips[$0 - 1].isEmpty }
+            ?? (read.slots(on: monday + 5).isEmpty ? 5 : 6)
         var days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
             let day = monday + offset
             let classID = read.places?.place(on: day).classID ?? child
@@ -140,7 +144,7 @@ extension DiaryPage {
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
                 hasLessons: !rows.isEmpty, short: read.short(on: day, in: classID, visit), remarks: said(true),
                 comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
-                absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit),
+                absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit), trips: trips[offset],
                 afterLessons: clubs[offset], free: rows.isEmpty ? read.whyFree(day, in: classID, visit) : nil,
                 fold: rows.contains(where: \.isQuiet) ? visit.trn(rows.count, "%d lesson", "%d lessons") : nil)
         }
@@ -148,7 +152,8 @@ extension DiaryPage {
         var reasons: [String] = []
         if isEmpty {
             for (place, day) in days.enumerated() {
-                days[place].isLeftOut = day.due.isEmpty && day.remarks.isEmpty && day.comments.isEmpty
+                days[place].isLeftOut =
+                    day.due.isEmpty && day.remarks.isEmpty && day.comments.isEmpty && day.trips.isEmpty
                 if let reason = day.free, reason != visit.tr("No lessons"), !reasons.contains(reason) { reasons.append(reason) }
             }
         }

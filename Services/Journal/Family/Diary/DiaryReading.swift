@@ -25,6 +25,7 @@ struct DiaryReading: Sendable {
     private(set) var next: (day: Day, tasks: [DueHomework.Task])?
     private(set) var hasClubs = false
     private(set) var notes = NotesInShort()
+    private(set) var trips: [TripPlace] = []
     /// The recorded lessons, by class or club ID and then by lesson ID.
     private let written: [UUID: [UUID: WrittenLesson]]
     /// The child's own cells by lesson.
@@ -66,7 +67,9 @@ struct DiaryReading: Sendable {
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
         siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
         hasClubs = !child.hasLeft && stays.hasClubs(on: today)
-        if seesAbsence { releases = try Releases(of: [id], from: monday, to: sunday, in: tx) }
+        let away = try ReleasesAndTrips(of: [id], from: monday, to: sunday, in: tx)
+        trips = away.trips
+        if seesAbsence { releases = away.releases }
         notes = try NotesInShort(of: child, monday...sunday, powers, today: today, in: tx)
     }
 

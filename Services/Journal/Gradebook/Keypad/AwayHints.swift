@@ -29,7 +29,13 @@ struct AwayHints: Sendable {
         isGateInUse = passed != nil
         pupils = all.filter { pupil in
             lesson.filledPlaces(of: pupil.id).isEmpty && releases.release(of: pupil.id, from: lesson.slot.subject, on: day) == nil
-                && (passed.map { !$0.contains(pupil.id) } ?? (lesson.notes.byPupil[pupil.id] != nil))
+                && Self.seemsAway(by: lesson.notes.byPupil[pupil.id], hasPassed: passed?.contains(pupil.id))
         }
+    }
+
+    /// The gate outranks a note, but not a trip: its pupils come to school and leave from there.
+    private static func seemsAway(by note: AbsenceNote?, hasPassed: Bool?) -> Bool {
+        guard note?.trip == nil, let hasPassed else { return note != nil }
+        return !hasPassed
     }
 }

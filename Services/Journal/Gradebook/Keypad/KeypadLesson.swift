@@ -45,7 +45,7 @@ struct KeypadLesson: Sendable {
         rules = try AssessmentRules.of(school: all.school, in: tx)
         written = try WrittenLesson.find(key.lessonID, in: tx)
         cells = try LessonCells.of(key.lessonID, in: tx)
-        notes = try NotesOfLesson(key, learners.pupils, in: tx)
+        notes = try NotesOfLesson(key, learners.pupils, timetable, in: tx)
         presses = try LessonPress.of(key.lessonID, by: visit.viewer.personID, in: tx)
         var works = written?.works ?? [LessonWork.first: LessonWork()]
         if written?.work.title == nil, let planned = try ControlWork.planned(for: key, slot.subject, in: tx) {

@@ -265,7 +265,7 @@ extension KeypadPage {
             }
             guard isAway else { return [] }
             let note = lesson.notes.byPupil[pupil]
-            let meaning = note.map { AbsenceWords.reason($0.reason, visit) } ?? visit.tr("no entry at the turnstile")
+            let meaning = note.map { AbsenceWords.reason(of: $0, visit) } ?? visit.tr("no entry at the turnstile")
             return [Sign(text: (note?.registerSign ?? "н") + "?", isWord: true, meaning: meaning)]
         }
 

@@ -27,6 +27,8 @@ package struct AbsenceNote: Sendable, Equatable {
     /// `mealsCookedOn` has the days for which the note came too late.
     var mealsCancelledOn: [Day] = []
     var mealsCookedOn: [Day] = []
+    /// The title of the trip that this note stands for in a lesson; such a note is never stored.
+    package var trip: String?
 
     /// The maximum length of ``words``, in characters.
     static let longest = 500
@@ -204,6 +206,6 @@ extension AbsenceNote {
         (changed.confirmedBy, changed.confirmedAt) = (by, now)
         changed.version += 1
         try changed.save(timetable, in: transaction, outbox: outbox)
-        try GiveReason(person: personID, term: term, reason: registerReason, replaces: false, note: id).run(in: transaction, outbox: outbox)
+        try GiveReason(of: self).run(in: transaction, outbox: outbox)
     }
 }

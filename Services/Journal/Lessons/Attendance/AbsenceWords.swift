@@ -33,6 +33,9 @@ package enum AbsenceWords {
         }
     }
 
+    /// The note's reason, or the title of the trip that it stands for.
+    static func reason(of note: AbsenceNote, _ visit: Visit) -> String { note.trip ?? reason(note.reason, visit) }
+
     /// The reason with a capital letter.
     static func title(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
         let words = Self.reason(reason, visit)

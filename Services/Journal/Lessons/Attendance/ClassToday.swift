@@ -57,6 +57,7 @@ package struct ClassToday: Sendable {
         let gatesInUse: Set<UUID>
         let groups: OwnGroups
         let releases: Releases
+        let trips: [UUID: [TripPlace]]
 
         /// - Parameter timetables: the timetable of each class, by class ID.
         init(_ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws {
@@ -67,7 +68,9 @@ package struct ClassToday: Sendable {
             notes = try AbsenceNote.standing(of: ids, from: day, to: day + ClassToday.ahead, in: transaction)
             let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
             groups = OwnGroups(try GroupPeople.learners(of: parts.sorted(), in: transaction))
-            releases = try Releases(of: ids, from: day, to: day, in: transaction)
+            let away = try ReleasesAndTrips(of: ids, from: day, to: day, in: transaction)
+            releases = away.releases
+            trips = Dictionary(grouping: away.trips, by: \.personID)
             // The latest day is one step in the index; asked for any passage of this day, the server searches the table from its start.
             gatesInUse = Set(
                 try transaction.rows(
@@ -113,10 +116,15 @@ package struct ClassToday: Sendable {
                         state: written[id] == nil ? nil : cell?.state ?? .present,
                         reason: cell?.reason)
                 }
+                let going: [TripPlace] = (trips[child.id] ?? []).filter { $0.schoolID == timetable.school }
+                let excuses: [AbsenceNote] = going.flatMap { trip in
+                    lessons.compactMap { trip.note(forLesson: $0.number, of: schoolClass, on: day, timetable) }
+                }
                 let own = PupilDay(
                     passages: passages[child.id] ?? [], lessons: lessons,
-                    notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) },
-                    day: day, isGateInUse: gatesInUse.contains(timetable.school))
+                    notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) } + excuses,
+                    day: day, isGateInUse: gatesInUse.contains(timetable.school),
+                    trips: going.compactMap { $0.hours(on: day) })
                 return (child, own)
             }
             return ClassToday(classID: schoolClass, pupils: pupils, waiting: notes.filter { $0.state == .sent }, timetable: timetable)

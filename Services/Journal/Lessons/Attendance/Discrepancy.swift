@@ -15,13 +15,15 @@ package struct Discrepancy: Sendable, Equatable {
 extension PupilDay {
     /// How long one may be on the way between the gate and a lesson, in minutes.
     private static let onTheWay = 10
+    /// How long before a trip its pupils may go out, and after it come in, in minutes.
+    private static let aroundTrip: Int = 15
 
     /// Returns the pupil's discrepancy at a time of day, or nil.
     ///
     /// | Gate | Register, parents | Kind |
     /// |---|---|---|
     /// | inside during a lesson | absent from it | `markedAbsent` |
-    /// | went out, lessons are left | nobody has released him | `leftEarly` |
+    /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
     /// | nobody came in with his card | nothing is written, no note, the first lesson runs | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? {
@@ -33,7 +35,11 @@ extension PupilDay {
             return Discrepancy(kind: .markedAbsent, lessons: denied.map(\.number), passedAt: passages.first(where: \.isEntering)?.time)
         }
         if let last = passages.last, !last.isEntering {
-            let left = lessons.filter { last.time.adding(minutes: Self.onTheWay) < $0.ends }
+            let trip: TripPlace.Hours? = trips.last { $0.takeIn(last.time, margin: Self.aroundTrip) }
+            // Who has left with a trip is expected only when it is back.
+            if trip?.takeIn(time, margin: Self.aroundTrip) == true { return nil }
+            let out: TimeOfDay = max(last.time, trip?.returns ?? last.time)
+            let left = lessons.filter { out.adding(minutes: Self.onTheWay) < $0.ends }
             // A later lesson at which he was seen: he came back with somebody else.
             guard !left.contains(where: { $0.isMissed == false }) else { return nil }
             let open = left.filter { !isExplained($0) }

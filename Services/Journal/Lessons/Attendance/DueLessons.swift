@@ -10,53 +10,98 @@ struct DueLessons {
     private let stays: SchoolStays
     private let snapshot: TimetableSnapshot
     private let groups: OwnGroups
-    private let written: [UUID: [Day: [WrittenLesson]]]
+    /// By class.
+    private let written: [UUID: [Series]]
     /// A cache of the lessons by class and day, filled on demand.
-    private var slots: [UUID: [Day: [SchoolTimetable.Slot]]] = [:]
+    private var held: [UUID: [Day: DayLessons]] = [:]
+    private let days: ClosedRange<Day>
+    /// The classes in whose journals these pupils' lessons stand.
+    let journals: [UUID]
+
+    /// The recorded lessons that a class or group had in one subject under one number.
+    private struct Series {
+        let classID: UUID
+        let groupID: UUID?
+        let number: Int
+        let subject: String
+        let days: [Day]
+        /// The lesson of each of ``days``.
+        let ids: [UUID]
+    }
+
+    /// The lessons of a class on a day.
+    private struct DayLessons {
+        /// The numbers of those that all its pupils have.
+        let common: Set<Int>
+        let divided: [SchoolTimetable.Slot]
+
+        init(_ slots: [SchoolTimetable.Slot]) {
+            common = Set(slots.filter { $0.part == nil }.map(\.number))
+            divided = slots.filter { $0.part != nil }
+        }
+    }
 
     init(of pupils: [UUID], _ stays: SchoolStays, days: ClosedRange<Day>, in transaction: borrowing Transaction) throws {
         let snapshot = try TimetableSnapshot.of(school: stays.school, in: transaction)
         let classes = Set(
             pupils.flatMap { stays.byPupil[$0] ?? [] }.filter { $0.schoolID == stays.school && $0.meets(days) }.map(\.classID))
+        let timetable = snapshot.timetable()
         self.stays = stays
         self.snapshot = snapshot
+        self.days = days
         groups = try OwnGroups.of(pupils, in: transaction)
-        written = try Self.written(in: classes.sorted(), snapshot, days: days, in: transaction)
+        // What several classes have together stands in the journal of the first.
+        journals = classes.union(classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first })
+            .sorted()
+        written = try Self.written(in: journals, timetable, days: days, in: transaction)
     }
 
-    /// Returns the recorded lessons by class and day.
+    /// Returns the recorded lessons by class.
     /// Topics and homework are left out, so that the index `lesson_of_day` alone answers the query.
     private static func written(
-        in classes: [UUID], _ snapshot: TimetableSnapshot, days: ClosedRange<Day>, in transaction: borrowing Transaction
-    ) throws -> [UUID: [Day: [WrittenLesson]]] {
-        let timetable = snapshot.timetable()
-        // What several classes have together stands in the journal of the first.
-        let journals = Set(classes + classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first })
-        let lessons = try transaction.records(
+        in journals: [UUID], _ timetable: SchoolTimetable, days: ClosedRange<Day>, in transaction: borrowing Transaction
+    ) throws -> [UUID: [Series]] {
+        let all: [Series] = try transaction.records(
             """
-            select id, class_id, day, number, subject, group_id from lesson
-            where class_id = any(\(journals.sorted())) and day between \(days.lowerBound) and \(days.upperBound)
+            select journal.id as class_id, series.* from unnest(\(journals)) as journal (id) cross join lateral (
+                select group_id, number, subject collate "C" as subject, array_agg(day) as days, array_agg(id) as ids
+                from lesson where class_id = journal.id and day between \(days.lowerBound) and \(days.upperBound)
+                group by 1, 2, 3) series
             """
         ) { row in
-            try WrittenLesson(
-                id: row["id"], classID: row["class_id"], day: row["day"], number: row["number"], subject: row["subject"], topic: nil,
-                homework: nil, works: [:], due: nil, groupID: row["group_id"])
+            try Series(
+                classID: row["class_id"], groupID: row["group_id"], number: row["number"], subject: row["subject"],
+                days: row["days"], ids: row["ids"])
         }
-        var written: [UUID: [Day: [WrittenLesson]]] = [:]
-        for lesson in lessons {
-            for schoolClass in lesson.groupID.flatMap(timetable.part)?.classIDs ?? [lesson.classID] {
-                written[schoolClass, default: [:]][lesson.day, default: []].append(lesson)
+        var written: [UUID: [Series]] = [:]
+        for series in all {
+            for schoolClass in series.groupID.flatMap(timetable.part)?.classIDs ?? [series.classID] {
+                written[schoolClass, default: []].append(series)
             }
         }
         return written
     }
 
-    /// The numbers of a pupil's lessons; none on a day when he was not at this school.
+    /// The numbers of a pupil's lessons on one of the days that were read; none when he was not at this school.
     mutating func numbers(of pupil: UUID, on day: Day) -> Set<Int> {
-        guard let stay = stays.stay(of: pupil, on: day), stay.schoolID == stays.school else { return [] }
+        guard let stay = stays.stay(of: pupil, on: day), stay.schoolID == stays.school,
+            let lessons = lessons(of: stay.classID)[day]
+        else { return [] }
+        guard !lessons.divided.isEmpty else { return lessons.common }
         let timetable = snapshot.timetable(only: stay.classID)
-        let all = slots(of: stay.classID, on: day, timetable)
-        return Set(groups.own(all, of: pupil, in: stay.classID, on: day, by: timetable).map(\.number))
+        return lessons.common.union(
+            groups.own(lessons.divided, of: pupil, in: stay.classID, on: day, by: timetable).map(\.number))
+    }
+
+    /// Whether a pupil had lessons on a day, and `isMissed` holds for the number of each (AB-3).
+    mutating func isWholeDay(of pupil: UUID, on day: Day, isMissed: (Int) -> Bool) -> Bool {
+        guard let stay = stays.stay(of: pupil, on: day), stay.schoolID == stays.school,
+            let lessons = lessons(of: stay.classID)[day], lessons.common.allSatisfy(isMissed)
+        else { return false }
+        // Nearly always so, and it spares finding his groups.
+        if !lessons.common.isEmpty, lessons.divided.allSatisfy({ isMissed($0.number) }) { return true }
+        let own: Set<Int> = numbers(of: pupil, on: day)
+        return !own.isEmpty && own.allSatisfy(isMissed)
     }
 
     /// Classmates of the same groups, who have the same lessons.
@@ -87,17 +132,44 @@ struct DueLessons {
         return Set(classes + parts.map { Place(id: $0.groupID, from: $0.from, until: $0.until) })
     }
 
-    private mutating func slots(of schoolClass: UUID, on day: Day, _ timetable: SchoolTimetable) -> [SchoolTimetable.Slot] {
-        if let known = slots[schoolClass]?[day] { return known }
-        let planned = timetable.slots(of: schoolClass, on: day)
-        let recorded = written[schoolClass]?[day] ?? []
-        // Nearly always so, and it spares deriving the identifier of every lesson.
-        let isAsPlanned = recorded.allSatisfy { lesson in
-            planned.contains { $0.number == lesson.number && $0.part?.id == lesson.groupID && $0.subject == lesson.subject }
+    /// Returns a class's lessons by day: the timetable's, replaced by the recorded ones where those differ.
+    private mutating func lessons(of schoolClass: UUID) -> [Day: DayLessons] {
+        if let known = held[schoolClass] { return known }
+        let timetable: SchoolTimetable = snapshot.timetable(only: schoolClass)
+        let recorded: [Series] = written[schoolClass] ?? []
+        let planned: [SchoolTimetable.AlikeDays] = timetable.alikeDays(of: schoolClass, within: days)
+        var found: [Day: DayLessons] = [:]
+        var places: [Day: Int] = [:]
+        for (place, alike) in planned.enumerated() {
+            let lessons: DayLessons = DayLessons(alike.slots)
+            for day in alike.days {
+                found[day] = lessons
+                places[day] = place
+            }
         }
-        let held = isAsPlanned ? planned : timetable.slots(of: schoolClass, on: day, written: recorded)
-        slots[schoolClass, default: [:]][day] = held
-        return held
+        // Nearly every day is as planned, and that spares deriving the identifier of every lesson.
+        var unplanned: [Day: [WrittenLesson]] = [:]
+        for series in recorded {
+            let fits: [Bool] = planned.map { alike in
+                alike.slots.contains {
+                    $0.number == series.number && $0.part?.id == series.groupID && $0.subject == series.subject
+                }
+            }
+            for day in series.days where places[day].map({ !fits[$0] }) ?? true { unplanned[day] = [] }
+        }
+        for series in recorded where !unplanned.isEmpty {
+            for (day, id) in zip(series.days, series.ids) {
+                unplanned[day]?.append(
+                    WrittenLesson(
+                        id: id, classID: series.classID, day: day, number: series.number, subject: series.subject,
+                        topic: nil, homework: nil, works: [:], due: nil, groupID: series.groupID))
+            }
+        }
+        for (day, lessons) in unplanned {
+            found[day] = DayLessons(timetable.slots(of: schoolClass, on: day, written: lessons))
+        }
+        held[schoolClass] = found
+        return found
     }
 }
 

@@ -24,6 +24,11 @@ package struct GiveReason {
         self.note = note
     }
 
+    /// The reason of a confirmed note, for absences that have none.
+    init(of note: AbsenceNote) {
+        self.init(person: note.personID, term: note.term, reason: note.registerReason, replaces: false, note: note.id)
+    }
+
     /// - Returns: how many lessons were changed.
     @discardableResult
     package func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
@@ -37,7 +42,7 @@ package struct GiveReason {
         return try Self.set(reason, from: note, of: person, where: lessons, in: transaction, outbox: outbox)
     }
 
-    /// Removes the reason of a corrected or withdrawn note from the lessons for which no note gives it any more.
+    /// Removes the reason of a corrected or withdrawn note from the lessons for which no note or trip gives it now.
     /// The pupil stays absent.
     ///
     /// A reason is the note's if confirming it wrote the reason, or if a teacher saved it after the note was sent: the
@@ -47,8 +52,12 @@ package struct GiveReason {
         let person = old.personID
         let term = old.term
         let reason = old.registerReason
-        let standing = try AbsenceNote.standing(of: [person], from: term.from, to: term.until, in: transaction)
-            .filter { $0.registerReason == reason }
+        var all: [AbsenceNote] = try AbsenceNote.standing(
+            of: [person], from: term.from, to: term.until, in: transaction)
+        for trip in try TripPlace.of([person], from: term.from, to: term.until, in: transaction) {
+            all += try trip.notesForAbsences(in: transaction)
+        }
+        let standing = all.filter { $0.registerReason == reason }
         let stale = try transaction.rows(
             """
             select attendance.id, day, number from attendance join lesson on lesson.id = lesson_id
@@ -59,6 +68,10 @@ package struct GiveReason {
         guard !stale.isEmpty else { return }
         let lessons: SQL = "attendance.id = any(\(stale.map { id, _, _ in id })) and reason = \(reason.rawValue)"
         _ = try set(nil, from: nil, of: person, where: lessons, in: transaction, outbox: outbox)
+        // Of an illness and a trip in one lesson, the one that remains gives its reason.
+        for note in all where note.state == .confirmed && (note.trip != nil || old.trip != nil) {
+            try GiveReason(of: note).run(in: transaction, outbox: outbox)
+        }
     }
 
     /// Writes a reason, or none, into a pupil's absences and publishes them.

@@ -4,16 +4,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The parents' absence notes that cover a lesson, for the teacher who records it (AB-2).
+/// The parents' absence notes and the trips that cover a lesson, for the teacher who records it (AB-2).
 struct NotesOfLesson: Sendable {
-    /// Each pupil's note; a confirmed note is preferred to an unconfirmed one.
+    /// Each pupil's note; a confirmed note is preferred to a trip, and that to an unconfirmed note.
     let byPupil: [UUID: AbsenceNote]
 
     /// - Parameter pupils: the pupils of the lesson.
-    init(_ key: LessonKey, _ pupils: [ChildRecord], in transaction: borrowing Transaction) throws {
-        byPupil = Dictionary(
-            try AbsenceNote.standing(of: pupils.map(\.id), from: key.day, to: key.day, in: transaction)
-                .filter { $0.term.takesIn(key.number, on: key.day) }.map { ($0.personID, $0) }, uniquingKeysWith: { first, _ in first })
+    init(_ key: LessonKey, _ pupils: [ChildRecord], _ timetable: SchoolTimetable, in tx: borrowing Transaction) throws {
+        let notes: [AbsenceNote] = try AbsenceNote.standing(of: pupils.map(\.id), from: key.day, to: key.day, in: tx)
+            .filter { $0.term.takesIn(key.number, on: key.day) }
+        let trips: [AbsenceNote] = try TripPlace.of(pupils.map(\.id), from: key.day, to: key.day, in: tx)
+            .compactMap { $0.note(forLesson: key.number, of: key.classID, on: key.day, timetable) }
+        let all: [AbsenceNote] = notes.filter { $0.state == .confirmed } + trips + notes
+        byPupil = Dictionary(all.map { ($0.personID, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
     /// Returns the cells, with the reason from a confirmed note added to each absence that has none.

@@ -39,11 +39,15 @@ package struct PupilDay: Sendable {
     let passages: [Passage]
     /// The pupil's lessons of the day, in order.
     package let lessons: [Lesson]
-    /// The notes for this day that are not withdrawn.
+    /// The notes for this day that are not withdrawn, and those that trips stand for.
     package let notes: [AbsenceNote]
     let day: Day
     /// Whether anybody has passed the school's gate today: only then does it mean something that somebody has not.
     let isGateInUse: Bool
+    var trips: [TripPlace.Hours] = []
+
+    /// Returns the title of the trip that is on at a time.
+    package func trip(at time: TimeOfDay) -> String? { trips.first { $0.takeIn(time) }?.title }
 
     /// Returns the absence note that covers the lesson with this number.
     func note(for lesson: Int) -> AbsenceNote? { notes.first { $0.term.takesIn(lesson, on: day) } }
@@ -55,6 +59,12 @@ package struct PupilDay: Sendable {
     package func place(at time: TimeOfDay) -> Place {
         let passage = passages.last { $0.time <= time }
         let written = lessons.last { $0.starts <= time && $0.state != nil }
+        if let trip = trips.first(where: { $0.takeIn(time) }) {
+            // He is with the trip, unless gate or register have seen him at school since it began.
+            let hasEntered: Bool = passage.map { $0.isEntering && trip.takeIn($0.time) } ?? false
+            let isInLesson: Bool = written.map { $0.isMissed == false && trip.takeIn($0.starts) } ?? false
+            if !hasEntered, !isInLesson { return .excused }
+        }
         if let written, passage.map({ $0.time <= written.starts }) ?? true {
             guard written.isMissed == true else { return .here(since: passage?.isEntering == true ? passage?.time : nil) }
             return isExplained(written) ? .excused : .missing

@@ -24,7 +24,7 @@ package struct Releases: Sendable {
 
     static let none = Releases(all: [])
 
-    private init(all: [Release]) { self.all = all }
+    init(all: [Release]) { self.all = all }
 
     package init(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws {
         all = try transaction.records(

@@ -50,6 +50,9 @@ struct LessonCells: Sendable, Equatable {
     /// The pupil's marks for the lesson's first work, which in most lessons is the only one.
     var mark: Mark? { marks[LessonWork.first] }
 
+    /// Whether he has tried one of the lesson's works again.
+    var hasRetake: Bool { marks.values.contains { $0.given.contains { $0.attempt > 1 } } }
+
     /// The first cell as its teacher would type it.
     var entry: CellEntry { entry(of: LessonWork.first) }
 

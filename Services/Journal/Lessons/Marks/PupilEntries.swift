@@ -17,11 +17,18 @@ enum PupilEntries {
         in table: SQL, where condition: SQL, of people: [UUID], subject: String?, from: Day, to: Day
     ) -> SQL {
         let inSubject: SQL = subject.map { "and lesson_subject = \($0)" } ?? ""
+        let isWanted: SQL =
+            "person_id = any(\(people)) and lesson_day between \(from) and \(to) \(inSubject) and \(condition)"
+        guard people.count > 1 else {
+            return """
+                (select * from \(table) entry where \(isWanted) offset 0) mark cross join lateral (
+                    select * from lesson where id = mark.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
+                \(LessonWork.joined)
+                """
+        }
         // Classmates share their lessons, and each is looked up once.
         return """
-            (select lesson_id, array_agg(entry) as entries from \(table) entry
-                where person_id = any(\(people)) and lesson_day between \(from) and \(to) \(inSubject)
-                    and \(condition) group by lesson_id) own
+            (select lesson_id, array_agg(entry) as entries from \(table) entry where \(isWanted) group by lesson_id) own
             cross join lateral (select * from lesson where id = own.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
             cross join lateral unnest(own.entries) mark \(LessonWork.joined)
             """

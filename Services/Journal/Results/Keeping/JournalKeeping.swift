@@ -108,16 +108,18 @@ struct JournalKeeping: Sendable {
             return Set(own + asked.flatMap { timetable.lessons(of: $0, from: from, to: to).map(\.subject) }).sorted()
         }
         let writings = try LessonWritings(spans, subjects: subjects, timetable, in: tx)
-        let lessons = try writings.lessons(
-            of: gradebooks, subjects: subjects, timetable, AbsentTeacher.of(school: school, from: from, to: to, in: tx),
-            Directory.zone(of: school, in: tx), today: today)
         let locks = try OpenParts(
             SchoolLocks(of: school, years: [gradebooks.period.year], today: today, in: tx), spans, rules, timetable.calendar, today: today)
+        let lessons = try writings.lessons(
+            of: gradebooks, subjects: subjects, timetable, AbsentTeacher.of(school: school, from: from, to: to, in: tx),
+            Directory.zone(of: school, in: tx), today: today, isOpen: locks.isOpen(_:on:))
         closedAt = locks.closedAt
-        for lesson in lessons { add(lesson, locks) }
-        let counts = try MarkCounts(spans, subjects: subjects, weightless: writings.weightless, today: today, in: tx)
-        let held = Dictionary(grouping: lessons, by: \.groupID).mapValues {
-            Dictionary($0.map { ($0.slot.subject, 1) }, uniquingKeysWith: +)
+        whole.lessons = lessons
+        for lesson in lessons { add(lesson) }
+        let counts = try MarkCounts(spans, subjects: subjects, today: today, in: tx)
+        var held: [UUID: [String: Int]] = [:]
+        for alike in Dictionary(grouping: lessons, by: { ObjectIdentifier($0.planned) }).values {
+            held[alike[0].groupID, default: [:]][alike[0].slot.subject, default: 0] += alike.count
         }
         for book in gradebooks.all where subjects?.contains(book.subject) ?? true {
             add(book, counts, held: held[book.groupID]?[book.subject] ?? 0, locks, today: today)
@@ -167,10 +169,7 @@ struct JournalKeeping: Sendable {
         gradebooks.teachers(of: lesson.slot.subject, to: lesson.groupID).contains(teacher)
     }
 
-    private mutating func add(_ held: KeptLesson, _ locks: OpenParts) {
-        var lesson = held
-        lesson.isOpen = locks.isOpen(held)
-        whole.lessons.append(lesson)
+    private mutating func add(_ lesson: KeptLesson) {
         if lesson.teachers.isEmpty { nobody.lessons.append(lesson) }
         for teacher in lesson.teachers {
             teachers[teacher, default: Account()].lessons.append(lesson)
@@ -196,8 +195,7 @@ struct JournalKeeping: Sendable {
             guard let span = gradebooks.spans[record.id], let learners = book.learners[record.id] else { continue }
             let lacking = book.lacking[record.id] ?? []
             let isTime = span.part != nil && !span.days.isYear && today + Self.daysForFewMarks >= span.days.lastDay
-            for pupil in learners {
-                guard let count = counts.count(of: pupil, in: book.subject) else { continue }
+            for (pupil, count) in counts.of(learners, in: book.subject) {
                 (pupils, marks) = (pupils + 1, marks + count)
                 guard isTime, held >= rules.fewestMarks, count < rules.fewestMarks else { continue }
                 let one = FewMarks(gradebook: book, pupil: pupil, count: count)
@@ -247,12 +245,13 @@ private struct OpenParts {
 
     func isOpen(_ span: SchoolGradebooks.Span) -> Bool { span.part.map { !lock(span, $0).isShut } ?? true }
 
-    func isOpen(_ lesson: KeptLesson) -> Bool {
-        guard let span = spans[lesson.record.id], isOpen(span), let period = periods[lesson.record.name.grade]?.period(on: lesson.day),
+    /// Returns whether teachers may edit a class's lessons of a day.
+    func isOpen(_ record: ClassRecord, on day: Day) -> Bool {
+        guard let span = spans[record.id], isOpen(span), let period = periods[record.name.grade]?.period(on: day),
             !lock(span, period.part).isShut
         else { return false }
-        let hasAged = rules.lessonDays.map { LessonLock.hasAged(lesson.day, after: $0, today: today) } == true
-        return !hasAged || locks.isOpened(lesson.record, year: period.year, period.part)
+        let hasAged = rules.lessonDays.map { LessonLock.hasAged(day, after: $0, today: today) } == true
+        return !hasAged || locks.isOpened(record, year: period.year, period.part)
     }
 
     /// Returns whether a class's period marks are due and teachers may set them now.

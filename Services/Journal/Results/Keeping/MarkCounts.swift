@@ -12,16 +12,10 @@ struct MarkCounts: Sendable {
 
     /// Counts the marks of the pupils of `spans`.
     ///
-    /// - Parameters:
-    ///   - subjects: the subjects to count; nil for all.
-    ///   - weightless: the works whose marks do not count.
-    init(
-        _ spans: [SchoolGradebooks.Span], subjects: [String]?, weightless: [(lesson: UUID, place: Int)], today: Day,
-        in tx: borrowing Transaction
-    ) throws {
+    /// - Parameter subjects: the subjects to count; nil for all.
+    init(_ spans: [SchoolGradebooks.Span], subjects: [String]?, today: Day, in tx: borrowing Transaction) throws {
         let pupils = spans.filter { $0.record.name.grade != 1 }.flatMap { span in span.pupils.map { (id: $0, days: span.days) } }
         guard !pupils.isEmpty else { return }
-        let isAsked: SQL = subjects.map { "and lesson_subject = any(\($0))" } ?? ""
         // A count of -1 excuses.
         let rows = try tx.rows(
             """
@@ -30,10 +24,8 @@ struct MarkCounts: Sendable {
                 \(pupils.map { $0.days.countingDay(today: today) }), \(pupils.map(\.days.year)), \(pupils.map(\.days.part.key)))
                 as asked (id, starts, ends, last_day, year, part)
             cross join lateral (
-                select lesson_subject as subject, count(*) as marks from mark
-                where person_id = asked.id and lesson_day between asked.starts and asked.ends \(isAsked) and not ended and attempt = 1
-                    and (lesson_id, place) not in (select * from unnest(\(weightless.map(\.lesson)), \(weightless.map(\.place))))
-                group by lesson_subject
+                select subject collate "C" as subject, sum(firsts) as marks
+                from (\(MarkSums.ofAsked(among: pupils.map(\.id), subjects: subjects))) given group by 1
                 union all
                 select subject, cardinality(marks) from earlier_mark where person_id = asked.id and day between asked.starts and asked.ends
                 union all
@@ -52,8 +44,10 @@ struct MarkCounts: Sendable {
         }
     }
 
-    /// Returns a pupil's number of marks in a subject; nil if he needs none.
-    func count(of pupil: UUID, in subject: String) -> Int? {
-        excused[subject]?.contains(pupil) == true ? nil : counts[subject]?[pupil] ?? 0
+    /// Returns the numbers of marks in a subject of those pupils who need marks in it.
+    func of(_ pupils: Set<UUID>, in subject: String) -> [(pupil: UUID, count: Int)] {
+        let own: [UUID: Int] = counts[subject] ?? [:]
+        let free: Set<UUID> = excused[subject] ?? []
+        return pupils.compactMap { free.contains($0) ? nil : (pupil: $0, count: own[$0] ?? 0) }
     }
 }

@@ -52,8 +52,9 @@ struct MissingResults: Sendable {
         var taught: [UUID: Groups] = [:]
         for one in asked {
             var groups = marked[one.classID] ?? [:]
-            for day in one.days.firstDay...max(one.days.firstDay, one.days.lastDay) {
-                for slot in one.plan.timetable.slots(of: one.classID, on: day) {
+            let days: ClosedRange<Day> = one.days.firstDay...max(one.days.firstDay, one.days.lastDay)
+            for alike in one.plan.timetable.alikeDays(of: one.classID, within: days) {
+                for slot in alike.slots {
                     groups[slot.subject, default: []].insert(slot.part.flatMap { $0.isWhole ? nil : $0.id })
                 }
             }
@@ -124,14 +125,14 @@ struct MissingResults: Sendable {
     /// The groups that learn each subject; a nil group stands for the whole class.
     private typealias Groups = [String: Set<UUID?>]
 
-    /// Returns the subjects and groups that have marks, by class; the query stops at a group's first marked lesson.
+    /// Returns the subjects and groups that have marks, by class; the query stops at a group's last marked lesson.
     private static func marked(_ asked: [Question], in tx: borrowing Transaction) throws -> [UUID: Groups] {
         let rows = try tx.rows(
             """
             select asked.id, subject, group_id
             from unnest(\(asked.map(\.classID)), \(asked.map(\.days.starts)), \(asked.map(\.days.ends))) as asked (id, starts, ends)
             cross join lateral (
-                select subject, group_id, array_agg(id) as lessons from lesson
+                select subject, group_id, array_agg(id order by day desc) as lessons from lesson
                 where class_id = asked.id and day between asked.starts and asked.ends group by subject, group_id) taught
             where exists (
                 select from unnest(taught.lessons) as held (id)

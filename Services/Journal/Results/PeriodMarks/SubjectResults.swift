@@ -90,7 +90,9 @@ struct SubjectResults: Sendable {
         let assessed = try learners.assessed(for: days, of: parts.year, today: visit.today, in: tx)
         let pupils = assessed.pupils
         self.pupils = pupils
-        let all = try SubjectResult.of(pupils.map(\.id), subject: chosen, in: tx)
+        // Only the final mark after grade 11 counts the year before.
+        let counted: [Int] = chosenPart == .final ? [chosenYear - 1, chosenYear] : [chosenYear]
+        let all = try SubjectResult.of(pupils.map(\.id), years: counted, subject: chosen, in: tx)
         let results = Dictionary(grouping: all.filter { $0.year == chosenYear }, by: \.personID).mapValues { own in
             Dictionary(own.map { ($0.part, $0) }, uniquingKeysWith: { first, _ in first })
         }

@@ -7,6 +7,7 @@ import Web
 /// The report card's page: all marks of a chosen period by subject (JR-04).
 ///
 /// Each subject opens to its dates and works (JR-05, JR-06) and to the calculation of its average (BY-15).
+/// The works are most of the page and are seldom opened, so it has them only when `open` names a subject, and as JSON.
 struct ReportCardPage: Page {
     /// One mark with its lesson.
     struct Work: Encodable, Sendable, Equatable {
@@ -31,6 +32,7 @@ struct ReportCardPage: Page {
     struct Subject: Encodable, Sendable, Equatable {
         let id: String
         let name: String
+        /// For programs alone; the page shows `weighed`.
         let marks: [MarkCell]
         /// `marks` with their weights and red corner flags.
         let weighed: [Weighed]
@@ -41,6 +43,9 @@ struct ReportCardPage: Page {
         /// What the teacher has set for the period.
         let result: MarkCell?
         let works: [Work]
+        /// The address of the card with this subject unfolded; nil where the page has its works.
+        let unfolded: String?
+        let isOpen: Bool
         let explanation: String?
         /// The exact average for the calculator in the browser, as weighted sum over weights in tenths: `170/40`.
         let fraction: String
@@ -74,6 +79,9 @@ struct ReportCardPage: Page {
 }
 
 extension ReportCardPage {
+    /// The `id` of the subject that is unfolded.
+    static let open: Input<String> = Input.line("open", maximumLength: 20)
+
     init(for visit: Visit, _ database: Database) async throws {
         let (head, card, leaving) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.card, for: visit, in: tx)
@@ -97,8 +105,10 @@ extension ReportCardPage {
     }
 
     private static func subject(_ subject: ReportCard.Subject, _ id: String, of card: ReportCard, _ visit: Visit) -> Subject {
-        Subject(
-            id: id, name: subject.name, marks: WorkMark.cells(subject.marks),
+        let open: String? = visit.query(Self.open)
+        let hasWorks: Bool = open != nil || visit.wantsJSON
+        return Subject(
+            id: id, name: subject.name, marks: visit.wantsJSON ? WorkMark.cells(subject.marks) : [],
             weighed: WorkMark.attempts(subject.marks).map { attempts in
                 Weighed(
                     mark: WorkMark.cell(attempts, hasCorner: attempts.contains(where: \.hasCorner)),
@@ -109,7 +119,13 @@ extension ReportCardPage {
                 "/journal/children/{child}/marks", card.child.id, query: ["period": card.period.key, "subject": subject.name]),
             average: subject.average.text(visit.language),
             result: subject.result.map { MarkCell($0.value, previous: $0.previous) },
-            works: subject.marks.map { work($0, visit) } + subject.gone.map { gone($0, of: card.child.id, visit) },
+            works: hasWorks
+                ? subject.marks.map { work($0, visit) } + subject.gone.map { gone($0, of: card.child.id, visit) } : [],
+            unfolded: hasWorks
+                ? nil
+                : Routes.address(
+                    "/journal/children/{child}/results", card.child.id, query: ["period": card.period.key, "open": id],
+                    fragment: id), isOpen: open == id,
             explanation: Average.explanation(subject.marks, visit.language, by: card.rules), fraction: subject.average.fraction)
     }
 

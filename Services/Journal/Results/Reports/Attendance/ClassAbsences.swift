@@ -25,17 +25,24 @@ struct ClassAbsences: Sendable {
         let spans = days.values.compactMap(\.lessons)
         if let first = spans.map(\.lowerBound).min(), let last = spans.map(\.upperBound).max() {
             let everybody = Set(pupils.values.joined()).sorted()
-            let entries = try AbsenceCount.entries(of: everybody, school: stays.school, days: first...last, in: transaction)
             var due = try DueLessons(of: everybody, stays, days: first...last, in: transaction)
+            let noted: [UUID: [NotedDay]] = try Self.noted(
+                of: everybody, school: stays.school, journals: due.journals, days: first...last, in: transaction)
             for (schoolClass, own) in pupils {
                 guard let lessons = days[schoolClass]?.lessons else { continue }
                 for pupil in own {
                     // What a teacher wrote about him before the school named his last day does not count.
                     let lastDay = stays.byPupil[pupil]?.last { $0.schoolID == stays.school }?.until ?? lessons.upperBound
-                    let counted = (entries[pupil] ?? []).filter { lessons.contains($0.day) && $0.day <= lastDay }
-                    missed[pupil] = Dictionary(grouping: counted, by: \.day).mapValues { ofDay in
-                        AbsenceCount(ofDay) { _, day in due.numbers(of: pupil, on: day) }
+                    var byDay: [Day: AbsenceCount] = [:]
+                    for one in noted[pupil] ?? [] where lessons.contains(one.day) && one.day <= lastDay {
+                        var count: AbsenceCount = one.count
+                        if count.lessons > 0, due.isWholeDay(of: pupil, on: one.day, isMissed: one.isMissed) {
+                            count.days = 1
+                            count.illDays = count.illLessons == count.lessons ? 1 : 0
+                        }
+                        byDay[one.day] = count
                     }
+                    missed[pupil] = byDay
                 }
                 if countingDue { counts[schoolClass] = due.alike(among: own, days: lessons) }
             }
@@ -47,6 +54,60 @@ struct ClassAbsences: Sendable {
             let count = alike.lessons.values.reduce(0, +)
             for pupil in alike.pupils { found[pupil] = count }
         }
+    }
+
+    /// What the register says of a pupil's day.
+    private struct NotedDay {
+        let day: Day
+        /// A bit for the number of each missed lesson.
+        let numbers: Int
+        /// Without whole days.
+        let count: AbsenceCount
+
+        func isMissed(_ number: Int) -> Bool { (numbers >> number) & 1 == 1 }
+    }
+
+    /// Returns the days on which pupils missed lessons of a school or were late, as ``AbsenceCount`` counts them.
+    ///
+    /// - Parameter journals: the classes that have nearly all of these lessons.
+    private static func noted(
+        of pupils: [UUID], school: UUID, journals: [UUID], days: ClosedRange<Day>, in transaction: borrowing Transaction
+    ) throws -> [UUID: [NotedDay]] {
+        guard !pupils.isEmpty else { return [:] }
+        // A school has too many absences to look up the lesson of each. No plan makes a full join by a nested loop.
+        let rows: [(pupil: UUID, noted: NotedDay)] = try transaction.records(
+            """
+            select person_id, day, coalesce(bit_or(1 << number) filter (where state <> 'late'), 0) as numbers,
+                count(*) filter (where state <> 'late') as lessons,
+                count(*) filter (where state <> 'late' and reason = 'illness') as ill,
+                count(*) filter (where state <> 'late' and reason = 'notValid') as without_reason,
+                count(*) filter (where state = 'absent' and reason is null) as open,
+                count(*) filter (where state = 'late') as late
+            from (
+                select person_id, lesson_day as day, state, reason, coalesce(known.number, (
+                    select number from lesson where id = noted.lesson_id and school_id = \(school))) as number
+                from (
+                    select person_id, lesson_id, lesson_day, state, reason from attendance
+                    where person_id = any(\(pupils)) and lesson_day between \(days.lowerBound) and \(days.upperBound)
+                        and state <> 'present') noted
+                full join (
+                    select id, number from lesson
+                    where class_id = any(\(journals)) and day between \(days.lowerBound) and \(days.upperBound)
+                ) known on known.id = noted.lesson_id offset 0) entry
+            where person_id is not null and number <> \(ClubLessons.number) group by person_id, day
+            """
+        ) { row in
+            var count: AbsenceCount = AbsenceCount()
+            count.lessons = try row["lessons"]
+            count.illLessons = try row["ill"]
+            count.withoutReason = try row["without_reason"]
+            count.open = try row["open"]
+            count.late = try row["late"]
+            return try (row["person_id"], NotedDay(day: row["day"], numbers: row["numbers"], count: count))
+        }
+        var found: [UUID: [NotedDay]] = [:]
+        for (pupil, noted) in rows { found[pupil, default: []].append(noted) }
+        return found
     }
 
     private static func pupils(_ stays: SchoolStays, _ days: [UUID: CountedDays]) -> [UUID: [UUID]] {

@@ -5,7 +5,9 @@ import Paper
 import Postgres
 import Web
 
-/// The class teacher's report of one class; the page shows `report`, and its JSON also has the sheet and the names.
+/// The class teacher's report of one class; the page shows `report`.
+///
+/// The gaps, figures, names and rows beside it are for programs, and are filled only when JSON is asked for.
 struct ClassReportPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
@@ -35,18 +37,20 @@ struct ClassReportPage: Page {
     let part: String
     let parts: Pager
     /// Sentences that say which results the figures lack; empty when the report is complete.
-    let gaps: [String]
-    let figures: [Figure]
-    let standings: [Names]
-    let subjects: [String]
-    let rows: [Row]
-    let isEmpty: Bool
+    private(set) var gaps: [String] = []
+    private(set) var figures: [Figure] = []
+    private(set) var standings: [Names] = []
+    private(set) var subjects: [String] = []
+    private(set) var rows: [Row] = []
+    private(set) var isEmpty: Bool = true
     let sheet: String
 }
 
 extension ClassReportPage {
     static func read(_ visit: Visit, _ database: Database) async throws -> ClassReportPage {
-        try await database.read { try ClassReportPage(results(visit, isWhole: false, in: $0), visit, in: $0) }
+        try await database.read(keepingPlans: true) {
+            try ClassReportPage(results(visit, isWhole: false, in: $0), visit, in: $0)
+        }
     }
 
     /// Returns the class's sheet and the class teacher's report as one document.
@@ -77,6 +81,9 @@ extension ClassReportPage {
         parts = ReportHead.pager(scope, isYearly: false, visit) { year, part in
             ReportAddress(school: scope.school.id, level: scope.level, year: year, part: part).page(ClassTeacherReport.self)
         }
+        sheet = Routes.address(
+            "/journal/classes/{class}/report.xlsx", one.id, query: ["year": scope.year, "part": scope.part.key])
+        guard visit.wantsJSON else { return }
         gaps = read.results.gaps(of: [one], visit)
         figures = Self.figures(ClassFigures(of: [one], read), visit)
         let byID = Dictionary(read.results.pupils(of: [one]).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
@@ -100,7 +107,6 @@ extension ClassReportPage {
                 average: Figures.text(Figures(values.values).mean, visit.language), missed: missed == 0 ? "" : "\(missed)")
         }
         isEmpty = subjects.isEmpty
-        sheet = Routes.address("/journal/classes/{class}/report.xlsx", one.id, query: ["year": scope.year, "part": scope.part.key])
     }
 
     private static func figures(_ figures: ClassFigures, _ visit: Visit) -> [Figure] {

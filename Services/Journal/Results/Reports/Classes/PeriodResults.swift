@@ -34,8 +34,11 @@ struct PeriodResults: Sendable {
         var byClass: [UUID: [Pupil]] = [:]
         for one in classes {
             var values: [UUID: [String: String]] = [:]
+            let subjects: Int = set[one.id]?.count ?? 0
             for (subject, results) in set[one.id] ?? [:] {
-                for (pupil, value) in zip(results.pupils, results.values) { values[pupil, default: [:]][subject] = value }
+                for (pupil, value) in zip(results.pupils, results.values) {
+                    values[pupil, default: Dictionary(minimumCapacity: subjects)][subject] = value
+                }
             }
             let begun: [String: Set<UUID>] = (missing[one.id]?.lacking ?? [:]).filter { set[one.id]?[$0.key] != nil }
             let gaps: [String: Set<UUID>] = begun.merging(missing[one.id]?.groupless ?? [:]) { $0.union($1) }

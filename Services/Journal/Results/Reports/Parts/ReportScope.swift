@@ -109,7 +109,9 @@ package struct ReportScope: Sendable {
             isHead || isAllowed || level.kind == .school || level.kind == .parallel
         }
         if let year = address.year, timetable.calendar.hides(year: year) { throw Learners.ofEarlierYear }
-        let (ended, closings) = try Self.endedClassesAndClosings(of: school.id, today: today, in: tx)
+        let (ended, closings) = try Self.endedClassesAndClosings(
+            of: school.id, years: Self.possibleYears(of: address, timetable.calendar, today: today), today: today,
+            in: tx)
         self.closings = closings
         let own: [UUID] = if case .schoolClass(let id) = level { [id] } else { [] }
         let all = Set(try Directory.classes(ofSchool: school.id, in: tx) + Directory.classes(ended + own, in: tx))
@@ -179,8 +181,17 @@ package struct ReportScope: Sendable {
         return schools.filter { classes[$0.id] != nil } + schools.filter { classes[$0.id] == nil }
     }
 
+    /// Returns the years that a report may be about, before its grade is known: the one asked for, and today's.
+    private static func possibleYears(of address: ReportAddress, _ calendar: SchoolCalendar, today: Day) -> [Int] {
+        let grades: [Int?] = [nil] + Set(calendar.terms.flatMap(\.grades)).map(Optional.some)
+        let present: [Int] = grades.map { StudyPeriods(calendar, grade: $0, today: today).period(on: today).year }
+        return Set(present + [address.year].compactMap(\.self)).sorted()
+    }
+
     /// Returns the school's ended classes and its closings, in one query because a report has few to spare.
-    private static func endedClassesAndClosings(of school: UUID, today: Day, in tx: borrowing Transaction) throws -> ([UUID], [Closing]) {
+    private static func endedClassesAndClosings(
+        of school: UUID, years: [Int], today: Day, in tx: borrowing Transaction
+    ) throws -> ([UUID], [Closing]) {
         let rows = try tx.rows(
             """
             select id, null::integer, null::text, null::integer from study_group
@@ -190,7 +201,7 @@ package struct ReportScope: Sendable {
                 select k.id from report_copy k
                 where k.school_id = \(school) and (k.year, k.part, k.grade) = (c.year, c.part, c.grade) and k.made_at is not null
                 order by k.closed_at desc, k.id desc limit 1), c.year, c.part, c.grade
-            from closed_period c where c.school_id = \(school) and not exists (
+            from closed_period c where c.school_id = \(school) and c.year = any(\(years)) and not exists (
                 select from period_opening o
                 where o.school_id = \(school) and (o.year, o.part, o.grade) = (c.year, c.part, c.grade) and not o.ended
                     and o.until_on >= \(today))

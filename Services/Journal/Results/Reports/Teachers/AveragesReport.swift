@@ -18,7 +18,8 @@ package struct AveragesReport: SchoolReport {
         }
     }
 
-    private struct Line {
+    /// It is a class because each row and total of the report passes over the same lines, and copies are slow.
+    private final class Line: Sendable {
         let pupil: PeriodResults.Pupil
         let taught: ReportedSubject
         let averages: PeriodAverages.Averages
@@ -26,11 +27,15 @@ package struct AveragesReport: SchoolReport {
         let isLacking: Bool
         let findings: [Finding]
 
-        init(_ pupil: PeriodResults.Pupil, _ taught: ReportedSubject, _ all: PeriodAverages, _ results: PeriodResults) {
-            (self.pupil, self.taught) = (pupil, taught)
-            averages = all[pupil.id, taught.subject]
+        init(
+            _ pupil: PeriodResults.Pupil, _ taught: ReportedSubject, _ averages: PeriodAverages.Averages,
+            _ results: PeriodResults
+        ) {
+            self.pupil = pupil
+            self.taught = taught
+            self.averages = averages
             value = pupil.values[taught.subject]
-            isLacking = results.lacks(pupil, taught.subject)
+            isLacking = value == nil && results.lacks(pupil, taught.subject)
             findings = Self.findings(value, averages)
         }
 
@@ -60,7 +65,10 @@ package struct AveragesReport: SchoolReport {
         let averages = try PeriodAverages(
             of: scope.classes.filter { ids.contains($0.id) }, subject: subjects.count == 1 ? subjects.first : nil, scope, in: tx)
         var bySubject: [ObjectIdentifier: [Line]] = [:]
-        for one in taught { bySubject[ObjectIdentifier(one)] = one.pupils.map { Line($0, one, averages, results) } }
+        for one in taught {
+            let own: [PeriodAverages.Averages] = averages.of(one.pupils.map(\.id), in: one.subject)
+            bySubject[ObjectIdentifier(one)] = zip(one.pupils, own).map { Line($0, one, $1, results) }
+        }
         let report = AveragesReport(scope: scope, bySubject: bySubject, visit: visit)
         // Some subjects, like the class's hour, never have marks.
         let marked = taught.filter { !report.lines(of: TeacherRows.Row(taught: [$0], filter: $0.filter)).isEmpty }

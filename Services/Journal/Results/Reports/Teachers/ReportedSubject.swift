@@ -78,7 +78,9 @@ final class ReportedSubject: Sendable {
                 let members = Dictionary(grouping: pupils) { pupil in Self.part(of: pupil.id, among: parts, on: one.countingDay, groups) }
                 // Results of pupils who are in no group, set or lacking, stand in a row of the whole class.
                 let isWhole = lessons[Key(subject: subject, group: nil)] != nil
-                let others = (members[nil] ?? []).filter { $0.values[subject] != nil || results.lacks($0, subject) }
+                let others: [PeriodResults.Pupil] =
+                    isWhole
+                    ? [] : (members[nil] ?? []).filter { $0.values[subject] != nil || results.lacks($0, subject) }
                 let rows: [(part: SchoolTimetable.Part?, pupils: [PeriodResults.Pupil])] =
                     (isWhole ? [(nil, pupils)] : others.isEmpty ? [] : [(nil, others)]) + parts.map { ($0, members[$0.id] ?? []) }
                 for (part, learners) in rows {
@@ -108,10 +110,9 @@ final class ReportedSubject: Sendable {
     private static func scheduled(_ one: ReportClass, _ scope: ReportScope) -> [Key: Int] {
         var counts: [Key: Int] = [:]
         let days = one.days
-        for day in days.starts...days.ends {
-            for slot in scope.timetable.slots(of: one.id, on: day) {
-                counts[Key(subject: slot.subject, group: slot.part?.id), default: 0] += day <= scope.today ? 1 : 0
-            }
+        for alike in scope.timetable.alikeDays(of: one.id, within: days.starts...days.ends) {
+            let past: Int = alike.days.count { $0 <= scope.today }
+            for slot in alike.slots { counts[Key(subject: slot.subject, group: slot.part?.id), default: 0] += past }
         }
         return counts
     }

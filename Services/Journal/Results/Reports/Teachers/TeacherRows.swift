@@ -57,8 +57,10 @@ struct TeacherRows {
 
     /// - Parameter cells: those behind a row's title.
     func tables(columns: [TableColumn], in tx: borrowing Transaction, cells: (Row) -> [ReportCell]) throws -> [ReportTable] {
+        var inAll: [ReportCell]?
         func table(_ title: String, _ first: String, _ rows: [(title: ReportCell, row: Row)], isFolded: Bool) -> ReportTable {
-            let total = rows.count > 1 ? [ReportRow([.text(visit.tr("In all"))] + cells(all), isTotal: true)] : []
+            if rows.count > 1, inAll == nil { inAll = cells(all) }
+            let total = rows.count > 1 ? [ReportRow([.text(visit.tr("In all"))] + (inAll ?? []), isTotal: true)] : []
             return ReportTable(
                 title, columns: [TableColumn(first)] + columns, rows: rows.map { ReportRow([$0.title] + cells($0.row)) } + total,
                 isFolded: isFolded)

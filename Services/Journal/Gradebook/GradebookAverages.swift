@@ -1,0 +1,64 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The averages beside a gradebook's rows.
+///
+/// The page has read its own lessons' marks as cells, and they are not read again. The database adds the rest: marks of
+/// other groups and schools, owed marks, and those of lessons with a retake, of which the school's rule decides.
+struct GradebookAverages: Sendable {
+    /// What counts for each pupil, in the order of the lessons.
+    private var addends: [UUID: [Average.Addend]] = [:]
+    /// The pupils who still owe a mark.
+    private(set) var owing: Set<UUID> = []
+    let rules: AssessmentRules
+
+    /// No averages: a substitute knows his lesson alone.
+    init(rules: AssessmentRules) { self.rules = rules }
+
+    /// - Parameters:
+    ///   - lessons: recorded lessons of these learners in the subject and period.
+    ///   - cells: at least those of `lessons`, by lesson and pupil.
+    init(
+        of learners: Learners, in subject: String, _ period: StudyPeriods.Period, lessons: [WrittenLesson],
+        cells: [UUID: [UUID: LessonCells]], today: Day, in tx: borrowing Transaction
+    ) throws {
+        rules = try AssessmentRules.of(school: learners.school, in: tx)
+        var placed: [UUID: [(position: Position, addend: Average.Addend)]] = [:]
+        var counted: [UUID] = []
+        for lesson in lessons {
+            guard let own = cells[lesson.id], !own.values.contains(where: \.hasRetake) else { continue }
+            counted.append(lesson.id)
+            for (pupil, cell) in own {
+                for (place, mark) in cell.marks {
+                    let tenths: Int = (lesson.works[place] ?? lesson.work).tenths
+                    for given in mark.given {
+                        guard let number = WorkMark.number(of: given.value) else { continue }
+                        let position: Position = (lesson.day, lesson.number, place, given.part, given.attempt)
+                        placed[pupil, default: []].append((position, Average.Addend(number: number, tenths: tenths)))
+                    }
+                }
+            }
+        }
+        let others: [UUID: [WorkMark]] = try learners.marks(
+            in: subject, of: period, besides: counted, today: today, in: tx)
+        for mark in others.values.joined() {
+            if let owed = mark.owed, owed.homework == nil { owing.insert(mark.personID) }
+            guard let addend = mark.addend else { continue }
+            let position: Position = (mark.day, mark.number, mark.place, mark.part, mark.attempt)
+            placed[mark.personID, default: []].append((position, addend))
+        }
+        addends = placed.mapValues { own in own.sorted { $0.position < $1.position }.map(\.addend) }
+    }
+
+    private typealias Position = (day: Day, number: Int, place: Int, part: Int, attempt: Int)
+
+    func average(of pupil: UUID) -> Average { Average(of: addends[pupil] ?? [], by: rules) }
+
+    /// Returns how a pupil's average is calculated; nil if no mark counts.
+    func explanation(of pupil: UUID, _ language: Language) -> String? {
+        Average.explanation(of: addends[pupil] ?? [], language, by: rules)
+    }
+}
