@@ -226,7 +226,9 @@ let executables: [Target] = [
             "Timetable/stamp_timetable",
         ],
         apart: journalCoreFolders + foldersOverJournalCore),
-    .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Digests", "Mailing", "Reports"]),
+    .service(
+        "Notifier", ["Curl", "Files", "Mail", "Paper", "Spreadsheet", .crypto],
+        manuals: ["Alerts", "Digests", "Mailing", "Reports"]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",
         swiftSettings: .strict),

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Web
@@ -14,7 +15,8 @@ struct NotifierRoutes {
         let database = parts.database
         let pages = parts.pages
         let (letters, unsubscribing) = (LetterForm(database: database), Unsubscribing(database: database))
-        var book = RouteBook(service: "/notifier")
+        let outbox: Outbox = parts.outbox
+        var book = RouteBook(service: "/notifier", logFile: { try outbox.publish($0, in: $1) })
         book.start("/notifier/home", .seeHome) { try await HomePage(for: $0, database, pages.catalogue) }
         // Home in the menu of leavers' parents. The start sends a refused reader to his menu, so it cannot stand there.
         book.page("/notifier/children", .seeHome, about: .oneself) {
@@ -24,7 +26,9 @@ struct NotifierRoutes {
         book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child")) {
             try await KidPage(for: $0, database, pages.catalogue)
         }
-        book.live("/notifier/children/{child}/live", .seeFeed, about: .child(parameter: "child")) { visit in
+        book.live(
+            "/notifier/children/{child}/live", .seeFeed, about: .child(parameter: "child"), inputs: LivePage.drawnAt
+        ) { visit in
             let child = try visit.uuid("child")
             return LivePage(database: database, pages: pages).events(of: child, for: visit)
         }
@@ -53,8 +57,14 @@ struct NotifierRoutes {
         book.post("/notifier/fates/again", .managePeople, about: .anySchool, inputs: WriteAgain.inputs) { try await again.many($0) }
         book.post("/notifier/fates/{person}/again", .managePeople, about: .anySchool) { try await again.somebodys($0) }
         let copies = SendCopies(pages: pages, publicAddress: parts.publicAddress)
-        AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies).add(to: &book)
+        let trips = WriteTrip(parts)
+        AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies) { id, now, tx in
+            try trips.cancel(id, at: now, in: tx)
+        }.add(to: &book)
+        TripRoutes(writing: trips).add(to: &book)
+        EveningRoutes(database: database, copies: copies).add(to: &book)
         NewsRoutes(database: database).add(to: &book)
+        PollRoutes(database: database, catalogue: pages.catalogue, copies: copies).add(to: &book)
         SchoolRoutes.add(to: &book, database)
         HelpRoutes.add(to: &book)
         MessageRoutes(database: database, copies: copies).add(to: &book)

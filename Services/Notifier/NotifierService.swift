@@ -1,4 +1,5 @@
 import ArgumentParser
+import Events
 import Files
 import Foundation
 import Logging
@@ -26,14 +27,21 @@ import Web
             + [WhatIsKept.hearing, WhenYearChanges.hearing, payers.hearing]
     }
 
+    static let republications: [Republication] = [
+        .of(TripPlaceChanged.self) { tx, after, limit in try TripPlaces.page(after: after, limit: limit, in: tx) }
+    ]
+
     static func routes(_ parts: Parts) -> RouteBook { NotifierRoutes(parts: parts).book }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
             ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(database: parts.database, logger: parts.logger),
+            SettleEvenings(parts),
             SendPings(parts), SendErrands(parts), CountDownProlongations(database: parts.database, logger: parts.logger),
             CountDownNominals(database: parts.database, logger: parts.logger), SweepNotices(parts),
             TellOfUnusualDays(database: parts.database, logger: parts.logger), TellOfNewYear(parts),
+            FollowTrips(trips: WriteTrip(parts), logger: parts.logger),
+            SweepPolls(database: parts.database, logger: parts.logger),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }
         // Nobody who waits for a way in stands behind the evening's letters.

@@ -1,6 +1,8 @@
 import Directory
+import Events
 import Files
 import Foundation
+import Messaging
 import Postgres
 
 /// What Notifier keeps about people (ID-38): when one is forgotten, all of it goes, letters and what they told.
@@ -15,7 +17,17 @@ enum WhatIsKept {
         KeptTable("announcement", about: [], merely: ["written_by"], .kept("What a school has announced is the school's.")),
         KeptTable("news_story", about: [], merely: ["written_by"], .kept("What an organisation has told everybody is its own.")),
         KeptTable("school_event", about: [], merely: ["written_by"], .kept("What an organisation holds is its own.")),
+        KeptTable("trip_answer", about: ["child_id"], merely: ["answered_by"], isForGuardians: true, .deleted),
+        KeptTable("trip_contact", about: ["person_id", "child_id"], owner: "person_id", .deleted),
+        KeptTable("trip_place", about: ["child_id"], merely: ["answered_by"], isForGuardians: true, .deleted),
+        KeptTable("trip_payment", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("announcement_reading", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("poll_answer", about: ["child_id"], merely: ["answered_by"], isForGuardians: true, .deleted),
+        KeptTable("question_answered", about: ["child_id"], isForGuardians: true, .deleted),
+        KeptTable("evening_offer", about: ["teacher_person_id"], .deleted),
+        KeptTable(
+            "evening_meeting", about: ["child_id"], merely: ["teacher_person_id"], isForGuardians: true, .deleted),
+        KeptTable("evening_wait", about: ["child_id"], merely: ["teacher_person_id"], isForGuardians: true, .deleted),
         // What he wrote goes from everybody's box, what he got from his.
         KeptTable("message", about: ["written_by"], hides: ["words"], shown: KeptRows.messages, .deleted),
         KeptTable("message_copy", about: ["person_id"], owner: "person_id", .deleted),
@@ -86,5 +98,13 @@ enum WhatIsKept {
             """)
     }
 
-    static let hearing = book.hearing(queue: "notifier.erasures")
+    /// Forgets a person, after the other services are told that he goes on no further trip.
+    static func forget(_ person: UUID, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try TripPlaces(outbox: outbox).release(person, at: Date(), in: tx)
+        try book.forget(person, in: tx)
+    }
+
+    static let hearing: Hearing = Hearing(
+        queue: "notifier.erasures",
+        [.each(PersonErased.self) { erased, tx, outbox in try forget(erased.event.personID, in: tx, outbox) }])
 }

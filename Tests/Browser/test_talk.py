@@ -58,7 +58,7 @@ def test_the_director_closes_the_school_and_sees_who_has_read_it(visitor, size):
     """MS-09, MS-10: a counter beside the word, a line on the home page, «Прочитал», and its number with the director."""
     headline = f"Школа закрыта {uuid.uuid4().hex[:8]}"
     page = visitor("director", size).go("/notifier/announcements")
-    page.get_by_role("link", name="Написать объявление").click()
+    page.get_by_role("link", name="Написать или спросить").click()
     fits(page)
     page.get_by_label("Заголовок").fill(headline)
     page.get_by_label("Текст").fill("Сегодня уроков нет: отключили воду.")

@@ -20,6 +20,27 @@ extension World {
             var count = 1
         }
 
+        /// A trip of the child alone, as a change of year leaves it.
+        private static func settleTrip(_ world: World, in database: Database) async throws -> UUID {
+            let id: UUID = .v7()
+            let day: Day = SchoolZone.moscow.day(of: Date()) + 5
+            let plan = TripPlan(
+                destination: "Тайнова", from: day, until: day, leavesAt: .midnight.adding(minutes: 540),
+                returnsAt: .midnight.adding(minutes: 840), price: .zero, cancelsMeals: false, asksContact: false,
+                notes: "", consent: "Даю согласие")
+            try await database.transaction { tx in
+                try Announcement(
+                    id: id, schoolID: world.school, writtenBy: .v7(), title: "Поездка", text: "",
+                    audiences: [Audience(.guardians, world.child)], asksConfirmation: false, publishedAt: Date(),
+                    lastDay: day, isWithdrawn: false, readAt: nil, confirmedAt: nil, kind: .trip
+                ).publish(in: tx)
+                try tx.execute(
+                    "insert into question (announcement_id, closes_at) values (\(id), now() + interval '3 days')")
+                try plan.store(id, terms: 1, zone: .moscow, in: tx)
+            }
+            return id
+        }
+
         static func settle(_ world: World, in database: Database) async throws -> StrangerTests.Things {
             let letter = UUID.v7()
             let kid = LetterContent.Kid(
@@ -39,6 +60,19 @@ extension World {
                 values (\(announcement), \(world.school), \(UUID.v7()), 'Секретина', 'Тайнова', \([Audience(.staff, world.school).key]), false, now(),
                     \(SchoolZone.moscow.day(of: Date()) + 1))
                 """)
+            let trip = try await settleTrip(world, in: database)
+            let evening: UUID = UUID.v7()
+            try await database.execute(
+                """
+                with told as (
+                    insert into announcement (id, school_id, written_by, title, body, audiences, asks_confirmation,
+                        published_at, last_on, kind)
+                    select \(evening), school_id, written_by, title, body, audiences, false, now(), last_on, 'evening'
+                    from announcement where id = \(announcement) returning id, school_id, last_on),
+                asked as (insert into question (announcement_id, closes_at) select id, last_on from told)
+                insert into evening
+                select id, school_id, last_on, last_on + time '15:00', last_on + time '17:00', 10, 10, 6 from told
+                """)
             let news = UUID.v7()
             let event = UUID.v7()
             try await database.execute(
@@ -51,6 +85,7 @@ extension World {
                 insert into school_event (id, school_id, written_by, title, body, place, people, begins_at, ends_at)
                 values (\(event), \(world.school), \(UUID.v7()), 'Концерт', '', 'Зал', 'Для всех', now(), now() + interval '1 hour')
                 """)
+            let poll: UUID = try await settlePoll(world, in: database)
             let message = UUID.v7()
             let file = UUID.v7()
             try await database.transaction { tx in
@@ -103,10 +138,32 @@ extension World {
             }
             return { _ in
                 [
+                    "poll": poll,
                     "letter": letter, "announcement": announcement, "message": message, "file": file, "appeal": appeal, "entry": entry,
+                    "evening": evening,
                     "device": device, "person": world.mother, "news": news, "event": event,
+                    "trip": trip,
                 ]
             }
+        }
+
+        /// A poll of the child's family alone.
+        private static func settlePoll(_ world: World, in database: Database) async throws -> UUID {
+            let id: UUID = .v7()
+            try await database.transaction { tx in
+                try Announcement(
+                    id: id, schoolID: world.school, writtenBy: .v7(), title: "Опрос", text: "",
+                    audiences: [Audience(.guardians, world.child)], asksConfirmation: false, publishedAt: Date(),
+                    lastDay: SchoolZone.moscow.day(of: Date()) + 3, isWithdrawn: false, readAt: nil, confirmedAt: nil,
+                    kind: .poll
+                ).publish(in: tx)
+                try tx.execute("insert into question (announcement_id, closes_at) values (\(id), \(Date() + 86_400))")
+                try Poll(
+                    id: id, details: "", options: ["Да", "Нет"], allowsSeveral: false, isAnonymous: false,
+                    anonymous: Poll.Totals(answers: 0, byOption: [0, 0])
+                ).add(in: tx)
+            }
+            return id
         }
     }
 }

@@ -37,7 +37,7 @@ enum ListedRounds {
         ],
         "delete by age, with no rule of a school": [
             "DeleteOldLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",
-            "SweepWaitingCards", "TendBridge", "TendRegisters",
+            "SweepPolls", "SweepWaitingCards", "TendBridge", "TendRegisters",
         ],
         "pass stored rows on as they are, with no rule of a school": [
             "LettersOfBefore", "PublishPersonalFiles", "PublishStoredCertificates", "TypedCertificateRound",
@@ -68,6 +68,7 @@ enum ListedRounds {
         case let work as PublishBookedDays: try await work.tell(at: now)
         case let work as PublishMealMonths: try await work.tell(at: now)
         case let work as TellOfUnusualDays: try await work.tell(at: now)
+        case let work as SettleEvenings: try await work.settle(at: now)
         case let work as CountDownNominals: try await work.tell(at: now)
         case let work as CountDownProlongations: try await work.remind(at: now)
         case let work as any RepeatedWork: try await work.round()

@@ -25,8 +25,11 @@ def speak(demo: Demo, step: Callable[[str], None]) -> None:
     news = announcements(demo.today)
     for who, form in news:
         demo.send(browsers[who], "/notifier/announcements", form)
+    trip(demo, browsers["class-teacher"])
+    poll(demo, browsers)
     messages = converse(demo, browsers)
     invite(demo, browsers["director"])
+    evening(demo, browsers)
     appeal(demo, browsers)
     application(demo)
     demo.save(talk=len(news) + messages)
@@ -47,6 +50,30 @@ def announcements(today: datetime.date) -> list[tuple[str, dict[str, Any]]]:
             "text": f"{museum:%d.%m} после третьего урока едем в краеведческий музей. Нужны сменная обувь и хорошее настроение.\n"
                     "Вернёмся к 15:00."}),
     ]
+
+
+def trip(demo: Demo, teacher: Any) -> None:
+    """A trip that waits for answers; one family has refused on paper. Nobody has agreed, so no money has moved."""
+    day = school_day_from(demo.today + datetime.timedelta(days=16))
+    demo.send(teacher, "/notifier/trips", {
+        "headline": "Экскурсия в планетарий", "place": "Городской планетарий", "from": str(day), "leaves": "10:00",
+        "returns": "14:00", "price": "450", "meals": "yes", "contact": "yes",
+        "notes": "Едем на школьном автобусе. Возьмите воду и перекус."})
+    made, pupil = demo.ask("""
+        select a.id, p.id from notifier.announcement a
+        join notifier.directory_pupil p on 'pupils ' || p.class_id = any(a.audiences) and not p.ended
+        where a.kind = 'trip' order by p.roster_number desc limit 1""")[0]
+    demo.send(teacher, f"/notifier/trips/{made}/paper", {"pupil": str(pupil), "paper": "no", "terms": "1"})
+
+
+def poll(demo: Demo, browsers: dict[str, Any]) -> None:
+    """The class teacher asks the parents, and the mother has answered."""
+    demo.send(browsers["class-teacher"], "/notifier/polls", {
+        "headline": "Куда поедем всем классом весной?", "options": "В планетарий\nВ зоопарк\nНа фабрику мороженого",
+        "until": str(demo.today + datetime.timedelta(days=10))})
+    asked = demo.ask("select announcement_id from notifier.poll")[0][0]
+    child = demo.ask(f"select id from notifier.directory_pupil where roster_number = '{demo.facts['family'][0]}'")[0][0]
+    demo.send(browsers["guardian"], f"/notifier/children/{child}/polls/{asked}/answer", {"option": "0"})
 
 
 def invite(demo: Demo, director: Any) -> None:
@@ -85,6 +112,16 @@ def converse(demo: Demo, browsers: dict[str, Any]) -> int:
     demo.send(browsers["class-teacher"], "/notifier/messages", {
         "to": f"guardians {klass}", "subject": "Сменная обувь", "text": "Проверьте, пожалуйста, что сменная обувь подписана."})
     return 3
+
+
+def evening(demo: Demo, browsers: dict[str, Any]) -> None:
+    """The class teacher opens a parents' evening, and a mother books three teachers."""
+    day = school_day_from(demo.today + datetime.timedelta(days=7))
+    opened = demo.send(browsers["class-teacher"], "/notifier/evenings", {"day": str(day)})
+    booking = demo.send(browsers["guardian"], opened["families"].removesuffix("/families"))["booking"]
+    wanted = [teacher["key"] for teacher in booking["choices"][0]["teachers"][:3]]
+    held = demo.send(browsers["guardian"], booking["proposal"], {"with": wanted})["booking"]["held"]
+    demo.send(browsers["guardian"], booking["confirmation"], {"meeting": [meeting["id"] for meeting in held]})
 
 
 def appeal(demo: Demo, browsers: dict[str, Any]) -> None:

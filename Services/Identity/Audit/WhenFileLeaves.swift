@@ -39,6 +39,7 @@ extension NamedPaper {
         case .compensation: "sheet of compensation"
         case .payoutOrder: "payment order to a family"
         case .certificateRegister: "register of certificates"
+        case .tripPapers: "consents or list of a trip"
         case .refusedRows: "rows of a list that were not loaded"
         }
     }

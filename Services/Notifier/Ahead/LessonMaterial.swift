@@ -181,6 +181,8 @@ struct LessonMaterial: Sendable {
 
     func notes(about child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }
 
+    func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
+
     func menu(of school: UUID, on day: Day) -> [MenuMeal] { published.menus[school]?[day] ?? [] }
 
     /// Whether the parents' notes cover all of a child's lessons of a coming day.

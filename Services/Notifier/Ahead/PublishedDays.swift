@@ -4,7 +4,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What other services have published of a day and the week after it, for some children, read in one statement.
+/// What other services have published of a day and the week after it, for some children, and their outings.
+/// It is read in one statement.
 struct PublishedDays: Sendable {
     /// A day of a class, or of a club, course or programme.
     struct ClassDay: Sendable, Codable {
@@ -41,6 +42,7 @@ struct PublishedDays: Sendable {
         case hours(Hours)
         case menu(Menu)
         case note(AbsenceNote)
+        case outing(Outing)
     }
 
     /// By class or group, oldest first.
@@ -51,6 +53,8 @@ struct PublishedDays: Sendable {
     private(set) var notes: [UUID: [AbsenceNote]] = [:]
     /// By child.
     private(set) var turns: [UUID: NextPlace] = [:]
+    /// By child; `told(to:isRepresentative:at:)` says who may know of them.
+    private(set) var outings: [UUID: [Outing]] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
 
@@ -97,6 +101,8 @@ struct PublishedDays: Sendable {
                 'from', from_on, 'until', until_on, 'lessons', jsonb_build_object('first', first_lesson, 'last', last_lesson))
             from absence_note where child_id = any(\(children.map(\.id)))
                 and until_on > \(day - Self.memory) and not ended
+            union all
+            \(Outing.rows(of: children.map(\.id), on: day...last))
             order by day
             """
         ) { row in
@@ -107,6 +113,7 @@ struct PublishedDays: Sendable {
                 case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
                 case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
                 case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
+                case "outing": try .outing(row["body", as: JSON<Outing>.self].value)
                 default: try .note(row["body", as: JSON<AbsenceNote>.self].value)
                 }
             return (owner: try row["owner"], row: read)
@@ -119,6 +126,7 @@ struct PublishedDays: Sendable {
             case .hours(let told): hours[owner] = told
             case .menu(let menu): menus[owner, default: [:]][menu.day, default: []] += menu.meals
             case .note(let note): notes[owner, default: []].append(note)
+            case .outing(let outing): outings[owner, default: []].append(outing)
             }
         }
     }

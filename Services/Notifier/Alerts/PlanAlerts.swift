@@ -55,10 +55,15 @@ enum PlanAlerts {
     ) throws {
         let fresh = notices.filter { !$0.isOld }
         let newest = Dictionary(fresh.map { ($0.id, $0) }) { $0.version < $1.version ? $1 : $0 }
-        let all = newest.values.compactMap { notice -> (notice: Notice, kind: AlertKind)? in
+        let timely = newest.values.compactMap { notice -> (notice: Notice, kind: AlertKind)? in
             guard !notice.isEnded, let kind = AlertKind(notice), now < kind.expiry(of: notice) else { return nil }
             return (notice, kind)
         }
+        guard !timely.isEmpty else { return }
+        // First, for of purchases and marks hardly anybody asks to be told.
+        let choices = try AlertChoices(about: Array(Set(timely.map(\.notice.childID))), in: tx)
+        let wanted: Set<AlertKind> = Set(timely.map(\.kind)).filter(choices.mayBeSent)
+        let all = timely.filter { wanted.contains($0.kind) }
         let repeated = try toldOfUnpaid(all.map(\.notice), in: tx)
         let modules = try all.isEmpty ? [:] : ConnectedModules.of(all.compactMap(\.notice.schoolID), in: tx)
         let news = all.filter { one in
@@ -71,7 +76,6 @@ enum PlanAlerts {
         let today = (news.map(\.notice.day).max() ?? SchoolZone.moscow.day(of: now))
         let grants = try Directory.grants(about: children, on: today, in: tx)
         let guardians = Dictionary(grouping: grants, by: \.childID)
-        let choices = try AlertChoices(about: children, in: tx)
         let withDevice = try AlertChannel.push.reached(Array(Set(grants.map(\.guardianID))), in: tx)
         var alerts: [Alert] = []
         for (notice, kind) in news {
@@ -98,7 +102,7 @@ enum PlanAlerts {
         let alerts = unsorted.sorted { ($0.notice.id, $0.person, $0.channel.rawValue) < ($1.notice.id, $1.person, $1.channel.rawValue) }
         let due = alerts.map { now.addingTimeInterval($0.wait) }
         let held = zip(alerts, due).map { alert, moment -> Date? in alert.isHeld ? moment : nil }
-        try tx.execute(
+        try tx.executeLater(
             """
             insert into alert as known
                 (notice_id, person_id, child_id, kind, happened_at, channel, due_at, notice_version, held_until, earlier_mark)

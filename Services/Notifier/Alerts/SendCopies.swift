@@ -24,7 +24,12 @@ struct SendCopies: Sendable {
         var place: String?
         /// Returns an optional note to put below the text, in the recipient's language.
         var note: @Sendable (Words) -> String? = { _ in nil }
+        /// Words the title anew in the recipient's language, as for a reminder.
+        var heading: (@Sendable (Words, _ title: String) -> String)?
+        /// The deadline, if the recipient is asked for an answer; no copy is sent after it.
+        var answerBy: Date?
 
+        fileprivate func subject(_ words: Words) -> String { heading?(words, title) ?? title }
         fileprivate var alert: AlertKind { kind == .announcement ? .announcements : .messages }
         fileprivate var path: String {
             if let place { return place }
@@ -60,12 +65,14 @@ struct SendCopies: Sendable {
             let zone = zones[person] ?? .moscow
             let words = Words(catalogue: pages.catalogue, language: languages[person] ?? .russian, zone: zone)
             // What is written to one person is not for whoever holds his telephone.
-            let text = PingText(from: said.from, text: said.kind == .message ? words.tr("A new message") : said.title)
+            let text = PingText(
+                from: said.from, text: said.kind == .message ? words.tr("A new message") : said.subject(words))
             let places: [UUID?] = channel == .push ? (devices[person] ?? []).map(\.id) : [nil]
             return places.map { place in
                 Ping(
                     id: .v7(at: now), personID: person, channel: channel, deviceID: place, kind: said.alert, about: said.id,
-                    title: text.title, text: text.text, path: said.path, expiresAt: now.addingTimeInterval(said.alert.lifetime),
+                    title: text.title, text: text.text, path: said.path,
+                    expiresAt: min(now.addingTimeInterval(said.alert.lifetime), said.answerBy ?? .distantFuture),
                     notBefore: (hours[person] ?? .usual).next(after: now, in: zone), schoolID: said.school)
             }
         }
@@ -85,11 +92,12 @@ struct SendCopies: Sendable {
             let sheet = SaidLetter(said, path: said.path, site: publicAddress, reader.token, words)
             return QueuedLetter(
                 id: Self.letter(of: said.id, to: person), personID: person, kind: said.kind, email: email,
-                subject: "\(said.from): \(said.title)",
+                subject: "\(said.from): \(sheet.title)",
                 text: pages.render(sheet, template: "alert/said-text", language: reader.language) ?? "",
                 html: pages.render(sheet, template: "alert/said", language: reader.language) ?? "",
                 name: "\(said.kind.rawValue).\(said.id.text).\(person.text)", unsubscribeToken: reader.token,
-                expiresAt: now.addingTimeInterval(7 * 86_400), notBefore: (hours[person] ?? .usual).next(after: now, in: zone))
+                expiresAt: min(now.addingTimeInterval(7 * 86_400), said.answerBy ?? .distantFuture),
+                notBefore: (hours[person] ?? .usual).next(after: now, in: zone))
         }
         func mail(_ letter: QueuedLetter) -> SharedAddresses.Mail {
             let language: Language = readers[letter.personID]?.language ?? .russian
@@ -124,8 +132,14 @@ private struct SaidLetter: Sendable {
 
     init(_ said: SendCopies.Said, path: String, site: String, _ token: UUID, _ words: Words) {
         lines = said.text.textLines
-        (subject, from, title, text, note) = (said.title, said.from, said.title, said.text, said.note(words))
-        button = said.kind == .message ? words.tr("Answer in the cabinet") : words.tr("Open in the cabinet")
+        title = said.subject(words)
+        subject = title
+        from = said.from
+        text = said.text
+        note = said.note(words)
+        button =
+            said.kind == .message || said.answerBy != nil
+            ? words.tr("Answer in the cabinet") : words.tr("Open in the cabinet")
         address = site + path
         home = site + "/"
         settings = site + "/notifier/subscription"

@@ -22,6 +22,17 @@ struct Announcement: Sendable, Equatable {
     let confirmedAt: Date?
     /// The classes as its author chose them, once a change of year has readdressed it to their people.
     var saidTo: Set<Audience>?
+    var kind: AnnouncementKind = .plain
+    /// Nil unless it asks for answers.
+    var question: Question?
+    /// The reader's children for whom it waits for an answer, where it was read with his `AskedFamily`.
+    var silent: [UUID] = []
+
+    /// When it was published, or last changed or cancelled.
+    var toldAt: Date { question?.changedAt ?? publishedAt }
+
+    /// The address of its own page.
+    var address: String { kind.address(of: id) }
 }
 
 // MARK: - Found
@@ -32,17 +43,23 @@ extension Announcement: Record {
             id: row["id"], schoolID: row["school_id"], writtenBy: row["written_by"], title: row["title"], text: row["body"],
             audiences: Set(row["audiences", as: [String].self].compactMap(Audience.init(key:))), asksConfirmation: row["asks_confirmation"],
             publishedAt: row["published_at"], lastDay: row["last_on"], isWithdrawn: row["is_withdrawn"], readAt: row["read_at"],
-            confirmedAt: row["confirmed_at"], saidTo: row["said_to", as: [String]?.self].map { Set($0.compactMap(Audience.init(key:))) })
+            confirmedAt: row["confirmed_at"], saidTo: row["said_to", as: [String]?.self].map { Set($0.compactMap(Audience.init(key:))) },
+            kind: AnnouncementKind(rawValue: row["kind"]) ?? .plain,
+            question: row["question_id", as: UUID?.self] == nil ? nil : Question(row: row), silent: row["silent"])
     }
 }
 
 extension Announcement {
-    private static func found(_ condition: SQL, by reader: UUID, in tx: borrowing Transaction) throws -> [Announcement] {
+    private static func found(
+        _ condition: SQL, by reader: UUID, of family: AskedFamily = .nobody, in tx: borrowing Transaction
+    ) throws -> [Announcement] {
         try tx.records(
             """
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
-                a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to
+                a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to, a.kind,
+                \(Question.columns), \(family.silent) as silent
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
+            left join question q on q.announcement_id = a.id
             where \(condition) order by a.published_at desc, a.id limit 200
             """, as: Announcement.self)
     }
@@ -58,26 +75,44 @@ extension Announcement {
     }
 
     /// Returns the announcements addressed to a user, including expired ones, newest first.
-    static func all(for audiences: Set<Audience>, by reader: UUID, in tx: borrowing Transaction) throws -> [Announcement] {
-        try found(isFor(audiences, reader), by: reader, in: tx)
+    static func all(
+        for audiences: Set<Audience>, by reader: UUID, of family: AskedFamily = .nobody, in tx: borrowing Transaction
+    ) throws -> [Announcement] {
+        try found(isFor(audiences, reader), by: reader, of: family, in: tx)
     }
 
-    /// The condition that an announcement is current and the reader has yet to read or confirm it.
-    private static func isOpen(on today: Day) -> SQL {
-        "a.last_on >= \(today) and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null end"
+    /// The condition that a reader has yet to read or confirm a current announcement, or to answer a question.
+    ///
+    /// A teacher's own question waits for him too, if his child is among those whom it asks about.
+    private static func isOpen(
+        for audiences: Set<Audience>, _ reader: UUID, _ family: AskedFamily, on today: Day
+    ) -> SQL {
+        """
+        a.audiences && \(audiences.map(\.key)) and a.withdrawn_at is null and (a.written_by <> \(reader)
+            and a.last_on >= \(today)
+            and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null end
+            or cardinality(\(family.silent)) > 0)
+        """
     }
 
-    /// Current announcements that a reader has yet to read or confirm, newest first.
-    static func open(for audiences: Set<Audience>, by reader: UUID, on today: Day, in tx: borrowing Transaction) throws -> [Announcement] {
-        try found("\(isFor(audiences, reader)) and \(isOpen(on: today))", by: reader, in: tx)
+    /// Announcements that a reader has yet to read, confirm or answer, newest first.
+    static func open(
+        for audiences: Set<Audience>, by reader: UUID, of family: AskedFamily, on today: Day,
+        in tx: borrowing Transaction
+    ) throws -> [Announcement] {
+        try found(isOpen(for: audiences, reader, family, on: today), by: reader, of: family, in: tx)
     }
 
-    /// Returns the number of current announcements that a user has yet to read or confirm.
-    static func countOpen(for audiences: Set<Audience>, by reader: UUID, on today: Day, in tx: borrowing Transaction) throws -> Int {
+    /// Returns the number of announcements that a user has yet to read, confirm or answer.
+    static func countOpen(
+        for audiences: Set<Audience>, by reader: UUID, of family: AskedFamily, on today: Day,
+        in tx: borrowing Transaction
+    ) throws -> Int {
         try tx.first(
             """
             select count(*) from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
-            where \(isFor(audiences, reader)) and \(isOpen(on: today))
+            left join question q on q.announcement_id = a.id
+            where \(isOpen(for: audiences, reader, family, on: today))
             """, as: Int.self) ?? 0
     }
 
@@ -86,7 +121,8 @@ extension Announcement {
         try found("a.written_by = \(author) or a.school_id = any(\(schools))", by: author, in: tx)
     }
 
-    /// Returns the current announcements that these schools published within an interval, for digests.
+    /// Returns the current announcements that these schools published or changed within an interval, and the
+    /// questions that are still open, for digests.
     ///
     /// - Parameter orAsking: whether to include earlier ones that ask for a confirmation.
     static func published(
@@ -96,8 +132,9 @@ extension Announcement {
         let isWanted: SQL = orAsking ? "(a.published_at > \(since) or a.asks_confirmation)" : "a.published_at > \(since)"
         return try found(
             """
-            a.school_id = any(\(schools)) and \(isWanted) and a.published_at <= \(until) and a.last_on >= \(today)
+            a.school_id = any(\(schools)) and a.published_at <= \(until) and a.last_on >= \(today)
                 and a.withdrawn_at is null
+                and (\(isWanted) or q.changed_at > \(since) or q.closes_at > \(until) and not q.is_cancelled)
             """, by: UUID(), in: tx)
     }
 }
@@ -109,9 +146,9 @@ extension Announcement {
         try tx.execute(
             """
             insert into announcement
-                (id, school_id, written_by, title, body, audiences, asks_confirmation, published_at, last_on)
+                (id, school_id, written_by, title, body, audiences, asks_confirmation, published_at, last_on, kind)
             values (\(id), \(schoolID), \(writtenBy), \(title), \(text), \(audiences.map(\.key).sorted()), \(asksConfirmation), \(publishedAt),
-                \(lastDay))
+                \(lastDay), \(kind.rawValue))
             on conflict (id) do nothing
             """)
     }

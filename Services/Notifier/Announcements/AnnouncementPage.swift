@@ -24,12 +24,14 @@ struct AnnouncementPage: Page {
     let withdrawal: Confirmation?
     let withdrawn: String?
     let done: String?
+    /// The own page of a question, for whoever came here by an older link.
+    let question: String?
 }
 
 extension AnnouncementPage {
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let id = try visit.uuid("announcement")
-        let found = try await WriteAnnouncement.open(by: visit, database)
+        let found = try await WriteAnnouncement.open(id, by: visit, database)
         let told = found.announcement
         let isAsked = told.asksConfirmation && found.isTold
         self.init(
@@ -41,13 +43,14 @@ extension AnnouncementPage {
             read: visit.words(catalogue).tr(found.isWoman ? "Read (she)" : "Read (he)"),
             confirmed: isAsked ? told.confirmedAt.map { visit.tr("You confirmed it: %@", visit.format.moment($0, now: visit.now)) } : nil,
             readers: found.isOwn ? Routes.address("/notifier/announcements/{announcement}/readers", id) : nil,
-            withdrawal: found.isOwn && !told.isWithdrawn
+            withdrawal: found.isOwn && !told.isWithdrawn && told.kind == .plain
                 ? Confirmation(
                     id: "withdraw", button: visit.tr("Take back"), heading: visit.tr("Take the announcement back?"),
                     sentence: visit.tr("Families and colleagues will not see it any more."),
                     action: Routes.address("/notifier/announcements/{announcement}/end", id), decision: visit.tr("Take back")) : nil,
             withdrawn: told.isWithdrawn ? visit.tr("It was taken back: nobody else sees it.") : nil,
-            done: visit.isAsked(.done) ? visit.tr("It is published.") : nil)
+            done: visit.isAsked(.done) ? visit.tr("It is published.") : nil,
+            question: told.kind == .plain ? nil : told.address)
     }
 
     /// An announcement with the user's relation to it; throws `Problem.notFound` if the user may not see it.

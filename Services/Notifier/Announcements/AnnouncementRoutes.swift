@@ -7,11 +7,12 @@ struct AnnouncementRoutes: Sendable {
     let database: Database
     let catalogue: Catalogue
     let copies: SendCopies
+    let whenWithdrawn: WriteAnnouncement.Withdrawn
 
     func add(to book: inout RouteBook) {
         let database = database
         let catalogue = catalogue
-        let writing = WriteAnnouncement(database: database, copies: copies)
+        let writing = WriteAnnouncement(database: database, copies: copies, whenWithdrawn: whenWithdrawn)
         book.page("/notifier/announcements", .readMessages, about: .oneself) { try await AnnouncementsPage(for: $0, database, catalogue) }
         book.page("/notifier/announcements/new", .writeAnnouncements, about: .anySchool) {
             try await WriteAnnouncementPage(for: $0, database)

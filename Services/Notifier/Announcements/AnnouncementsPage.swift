@@ -19,6 +19,10 @@ struct AnnouncementsPage: Page {
         let isWaiting: Bool
         /// How many have read it; only for those who may know.
         let readers: String?
+        /// The name of its kind; nil for a plain announcement.
+        var kind: String?
+        /// Until when it waits for the reader's answer; nil if it does not.
+        var plea: String?
     }
 
     static let template = "announcements/index"
@@ -42,7 +46,8 @@ extension AnnouncementsPage {
         let reader = visit.viewer.personID
         let read = try await database.read { tx -> Reading in
             let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
-            let told = try Announcement.all(for: audiences, by: reader, in: tx)
+            let family: AskedFamily = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
+            let told = try Announcement.all(for: audiences, by: reader, of: family, in: tx)
             let places = try Directory.places(of: visit.viewer, .writeAnnouncements, in: tx)
             let schools = places.filter { $0.classID == nil }.map(\.schoolID)
             let written = places.isEmpty ? [] : try Announcement.written(by: reader, orIn: schools, in: tx)
@@ -50,21 +55,26 @@ extension AnnouncementsPage {
                 told: told, written: written, mayWrite: !places.isEmpty, authors: try AuthorNames(of: told + written, in: tx),
                 counts: try Self.counts(of: written, in: tx), errands: try ErrandLine.all(for: visit, catalogue, in: tx))
         }
+        let words: Words = visit.words(catalogue)
         func row(_ one: Announcement, readers: Int? = nil) -> Row {
             Row(
-                id: one.id, title: one.title,
+                id: one.id, title: words.title(of: one),
                 note: [visit.posted(one.publishedAt), read.authors.line(one, visit)].joined(separator: " · "),
-                address: Routes.address("/notifier/announcements/{announcement}", one.id), isNew: one.readAt == nil && readers == nil,
+                address: one.address, isNew: one.readAt == nil && readers == nil,
                 isWaiting: one.asksConfirmation && one.confirmedAt == nil && readers == nil,
                 readers: one.isWithdrawn
-                    ? visit.tr("taken back") : readers.map { visit.trn($0, "%d person has read it", "%d people have read it") })
+                    ? visit.tr("taken back") : readers.map { visit.trn($0, "%d person has read it", "%d people have read it") },
+                kind: one.kind == .plain ? nil : visit.name(of: one.kind),
+                plea: one.silent.isEmpty ? nil : one.question.map { words.plea(of: $0, for: []) })
         }
         let today = visit.today
         let news = read.told.filter { $0.lastDay >= today }.map { row($0) }
         let past = read.told.filter { $0.lastDay < today }.map { one -> Row in
             let told = row(one)
             // What is over wants nothing of anybody.
-            return Row(id: told.id, title: told.title, note: told.note, address: told.address, isNew: false, isWaiting: false, readers: nil)
+            return Row(
+                id: told.id, title: told.title, note: told.note, address: told.address, isNew: false, isWaiting: false,
+                readers: nil, kind: told.kind)
         }
         self.init(
             title: visit.tr("Announcements"), tabs: visit.newsTabs("/notifier/announcements"), errands: read.errands, news: news,

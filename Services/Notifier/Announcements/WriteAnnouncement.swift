@@ -6,8 +6,12 @@ import Web
 
 /// The handlers that publish, open, confirm and withdraw announcements.
 struct WriteAnnouncement: Sendable {
+    /// What else a withdrawal ends, in its transaction.
+    typealias Withdrawn = @Sendable (_ id: UUID, _ now: Date, borrowing Transaction) throws -> Void
+
     let database: Database
     let copies: SendCopies
+    let whenWithdrawn: Withdrawn
 
     static let inputs = AnnouncementInputs()
 
@@ -39,7 +43,7 @@ struct WriteAnnouncement: Sendable {
     }
 
     /// Returns the school and the places to address: the chosen classes, else the school or all the author's classes.
-    private static func place(
+    static func place(
         _ chosen: Set<UUID>, at named: UUID?, among places: AnnouncementPlaces
     ) throws -> (school: UUID, places: [UUID]) {
         let school = named ?? places.schools.first?.id
@@ -55,9 +59,8 @@ struct WriteAnnouncement: Sendable {
         return (first.schoolID, classes.map(\.id))
     }
 
-    /// Returns the announcement in the request's path, and marks it as read if the user is an addressee.
-    static func open(by visit: Visit, _ database: Database) async throws -> AnnouncementPage.Found {
-        let id = try visit.uuid("announcement")
+    /// Returns an announcement, and marks it as read if the user is an addressee.
+    static func open(_ id: UUID, by visit: Visit, _ database: Database) async throws -> AnnouncementPage.Found {
         let found = try await database.read { try AnnouncementPage.Found(id, for: visit, in: $0) }
         if found.isTold, found.announcement.readAt == nil {
             try await database.transaction {
@@ -83,6 +86,7 @@ struct WriteAnnouncement: Sendable {
             guard found.isOwn else { throw Problem.notFound }
             try Announcement.withdraw(id, at: visit.now, in: tx)
             try SendCopies.withdraw([id], from: found.announcement.people(on: visit.today, in: tx), in: tx)
+            try whenWithdrawn(id, visit.now, tx)
         }
         return .seeOther(Routes.address("/notifier/announcements/{announcement}", id))
     }

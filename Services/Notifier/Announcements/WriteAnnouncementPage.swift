@@ -30,6 +30,7 @@ struct WriteAnnouncementPage: Page {
     let text: Field
     let until: Field
     let asksConfirmation: Bool
+    let kinds: LinkRow?
 }
 
 extension WriteAnnouncementPage {
@@ -56,7 +57,7 @@ extension WriteAnnouncementPage {
             school: places.schools.count > 1
                 ? form.field(inputs.school, among: places.schools.map { (value: $0.id, title: $0.name) }) : nil,
             headline: form.field(inputs.headline), text: form.field(inputs.text), until: form.field(inputs.lastDay, visit.today + 14),
-            asksConfirmation: form.reader?.has(inputs.asksConfirmation) ?? false)
+            asksConfirmation: form.reader?.has(inputs.asksConfirmation) ?? false, kinds: visit.kindTabs(.plain))
     }
 }
 

@@ -29,6 +29,14 @@ struct AlertChoices: Sendable {
     /// What anybody has chosen about these children.
     init(about children: [UUID], in tx: borrowing Transaction) throws { try self.init("child_id = any(\(children))", in: tx) }
 
+    /// Whether a channel that sends may be on for this kind: by default, or by one of these choices.
+    func mayBeSent(_ kind: AlertKind) -> Bool {
+        if AlertChannel.sending.contains(where: kind.isOn(by:)) { return true }
+        return chosen.contains { key, isOn in
+            isOn && key.kind == kind.rawValue && key.channel != AlertChannel.cabinet.rawValue
+        }
+    }
+
     /// Returns whether an alert is on, by choice or by default.
     ///
     /// - Parameter child: the person's own ID for alerts that concern no child.

@@ -26,6 +26,9 @@ enum NotifierHearings {
             ])
     }
 
+    /// Ledger and Canteen tell of one purchase a few milliseconds apart, and in a break one follows another.
+    private static let purchaseGathering: Duration = .milliseconds(20)
+
     private static let feed = Hearing(
         queue: "notifier.feed", prefetch: 400, batch: 100, afterBatch: { await LiveFeed.changes.tell($0) },
         [
@@ -34,7 +37,7 @@ enum NotifierHearings {
             .batch(SaleCompleted.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.settle(received, in: tx)
-            },
+            }.gathered(for: purchaseGathering),
             .batch(SaleRefused.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.remember(received, in: tx)
@@ -70,6 +73,7 @@ enum NotifierHearings {
             told(ServiceDeclined.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(ServiceRefunded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(MealsRecounted.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            .each(TripPaymentChanged.self) { heard, tx, _ in try TripPayment.remember(heard, in: tx) },
             told(MoneyMoved.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(LoanChanged.self) { received, tx, _ in try tell(loans: received, in: tx) },
             told(CourseSignUpChanged.self) { NewsOfCourses.notice(of: $0.event, version: $0.version) },
@@ -88,7 +92,7 @@ enum NotifierHearings {
             .each(YearChangeChanged.self) { heard, tx, _ in try WhenYearChanges.follow(heard, in: tx) },
             .batch(ChargeAccepted.self) { received, tx, _ in
                 try remember(accounts: received.map { ($0.event.account, $0.epoch) }, in: tx)
-            },
+            }.gathered(for: purchaseGathering),
             .batch(ChargeWithdrawn.self) { received, tx, _ in
                 try remember(accounts: received.compactMap { one in one.event.account.map { ($0, one.epoch) } }, in: tx)
             },
@@ -140,7 +144,7 @@ enum NotifierHearings {
         let newest = newest(accounts.map { ($0.state.personID, $0.epoch << 40 | $0.state.version, $0.state) })
         guard !newest.isEmpty else { return }
         let states = newest.map(\.value)
-        try tx.execute(
+        try tx.executeLater(
             """
             insert into child_account as known (child_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day, version)
             select * from unnest(\(states.map(\.personID)), \(states.map(\.balance)), \(states.map { $0.held ?? .zero }),

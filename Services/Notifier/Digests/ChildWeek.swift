@@ -59,6 +59,7 @@ struct ChildWeek: Sendable {
     let cancelled: [(day: Day, lesson: LessonSlot)]
     /// Changed bells, holidays and the first day back.
     let unusual: [UnusualDay]
+    let outings: [Outing]
     let notes: [AbsenceNote]
     let account: ChildDay.Account?
     /// Whether the reader may send a note of absence and write to the teachers.
@@ -106,6 +107,7 @@ struct ChildWeek: Sendable {
         unusual = material.unusualDays(of: record)
         account = sharing.money && modules.has(.wallet) ? own.account : nil
         isRepresentative = own.representatives.contains(reader)
+        outings = material.outings(of: record).told(to: sharing, isRepresentative: isRepresentative, at: now)
     }
 
     /// Builds one day from the timetable and from recorded lessons, since imported days may have no timetable.
@@ -189,6 +191,7 @@ struct ChildWeek: Sendable {
             funds: account.map { ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast) },
             taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) })
         var plans: [Matter] = unusual.map { Matter.calendar($0, leads: true, words) }
+        plans += outings.map { Matter.outing($0, leads: true, words) }
         plans += cancelled.map(\.day).withoutRepeats.compactMap { day in
             Matter.cancellation(of: cancelled.filter { $0.day == day }.map(\.lesson), on: day, beside: notices, words)
         }

@@ -14,6 +14,7 @@ extension DueGuardian {
         let telling: [String] =
             [kind.rawValue, day.iso, language.rawValue] + children.map { "\($0.record.id.text) \($0.sharing)" }
             + material.announced(to: personID, since: since).map(\.id.text)
+            + material.unanswered(by: personID).map(\.id.text)
         return SharedAddresses.Mail(
             to: personID, at: email, about: first.record.id, telling: telling.joined(separator: "\n"),
             period: (since, until), now: now)

@@ -10,6 +10,8 @@ struct LetterAnnouncements: Sendable {
     private let audiences: [UUID: Set<Audience>]
     private let read: Set<Reading>
     private let confirmed: Set<Reading>
+    /// Who has yet to answer which question, for at least one child.
+    private let silent: Set<Reading>
 
     private struct Reading: Hashable {
         let announcement: UUID
@@ -25,6 +27,7 @@ struct LetterAnnouncements: Sendable {
     ) throws {
         let schools = Set(children.map(\.child.schoolID) + staff.values.joined().map(\.schoolID))
         all = try Announcement.published(in: Array(schools), after: since, orAsking: isWeekly, upTo: until, on: day, in: tx).reversed()
+        silent = try Self.silent(about: all.filter { $0.question?.isOpen(at: until) == true }, children, in: tx)
         guard !all.isEmpty else {
             (audiences, read, confirmed) = ([:], [], [])
             return
@@ -37,7 +40,8 @@ struct LetterAnnouncements: Sendable {
         var copies: [UUID: Reading] = [:]
         for one in all {
             for person in audiences.keys {
-                copies[SendCopies.letter(of: one.id, to: person)] = Reading(announcement: one.id, person: person)
+                let copy: UUID = SendCopies.letter(of: one.question?.latestNews ?? one.id, to: person)
+                copies[copy] = Reading(announcement: one.id, person: person)
             }
         }
         let seen = try tx.rows(
@@ -49,6 +53,34 @@ struct LetterAnnouncements: Sendable {
         read = Set(seen.compactMap { id, person, _ in person.map { Reading(announcement: id, person: $0) } ?? copies[id] })
         confirmed = Set(
             seen.compactMap { id, person, isConfirmed in isConfirmed ? person.map { Reading(announcement: id, person: $0) } : nil })
+    }
+
+    private static func silent(
+        about questions: [Announcement], _ children: [(guardian: UUID, child: ChildRecord)],
+        in tx: borrowing Transaction
+    ) throws -> Set<Reading> {
+        let asked: [(question: UUID, guardian: UUID, child: ChildRecord)] = questions.flatMap { one in
+            children.filter { one.asks(about: $0.child) }.map { (one.id, $0.guardian, $0.child) }
+        }
+        guard !asked.isEmpty else { return [] }
+        let rows: [(UUID, UUID)] = try tx.rows(
+            """
+            with legal as materialized (
+                select * from \(Directory.representatives) r where r.guardian_id = any(\(asked.map(\.guardian))))
+            select question_id, guardian_id
+            from unnest(\(asked.map(\.question))::uuid[], \(asked.map(\.guardian))::uuid[],
+                \(asked.map(\.child.id))::uuid[]) as asked (question_id, guardian_id, child_id)
+            join legal using (guardian_id, child_id)
+            where not exists (
+                select from question_answered d
+                where d.announcement_id = asked.question_id and d.child_id = asked.child_id)
+            """, as: UUID.self, UUID.self)
+        return Set(rows.map { question, guardian in Reading(announcement: question, person: guardian) })
+    }
+
+    /// Returns the questions that wait for the person's answer, even if read or e-mailed, the nearest deadline first.
+    func unanswered(by person: UUID) -> [Announcement] {
+        all.waitingFirst.filter { silent.contains(Reading(announcement: $0.id, person: person)) }
     }
 
     /// Returns the announcements that the person has neither read nor got by e-mail, oldest first.

@@ -29,9 +29,13 @@ extension LetterContent.Kid {
         let works: [Matter] = story.works.map { day, lesson in
             Matter.work(lesson.work ?? "", in: lesson.subject, on: day, leads: day == story.nextSchoolDay, words)
         }
+        let outings: [Matter] = story.outings(isRepresentative: isRepresentative).map { outing in
+            let isNear: Bool = story.zone.day(of: outing.begins) <= story.nextSchoolDay ?? today + 1
+            return Matter.outing(outing, leads: isNear && outing.begins > story.now, words)
+        }
         let report = ChildReport(
             changed.filter { !$0.repeatsCalendar }, background,
-            plans: Matter.plans(story.comes, beside: changed, words) + works, words)
+            plans: Matter.plans(story.comes, beside: changed, words) + outings + works, words)
         let status: String = Self.status(of: story, words)
         let outlook: (notes: [String], isAlarm: Bool)? = story.account.map { words.outlook(of: $0) }
         let files: [LetterContent.File] = story.homeworkFiles.map { task, file in
@@ -81,7 +85,8 @@ extension LetterContent.Kid {
         case .out(let left):
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
-        case .unknown where lessons > 0 && !story.isExcused: return words.trn(lessons, "%d lesson", "%d lessons")
+        case .unknown where lessons > 0 && !story.isExcused && story.trip == nil:
+            return words.trn(lessons, "%d lesson", "%d lessons")
         default: break
         }
         return words.status(of: story)

@@ -100,7 +100,8 @@ struct LetterContent: Sendable, Codable {
     var staff: [Line]
     /// Nil in letters from before it was told.
     var announced: [Announced]?
-    /// What the school asks of the reader of a weekly letter; nil in letters from before it was told.
+    /// What the school asks of the reader: answers, and in a weekly letter confirmations;
+    /// nil in letters from before it was told.
     var actions: [LetterWeek.Action]?
     /// What the school itself has to say, where that may lead.
     var lead: Lead?
@@ -143,17 +144,19 @@ struct LetterContent: Sendable, Codable {
         let announced = material.announced(to: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
         guard !kids.isEmpty || !comings.isEmpty || !announced.isEmpty else { return nil }
         self.count = count + comings.count + announced.count
-        func path(_ one: Announcement) -> String { Routes.address("/notifier/announcements/{announcement}", one.id) }
         self.announced = announced.map {
             Announced(
-                title: $0.title, time: words.tr("posted %@", words.moment($0.publishedAt)), text: $0.text,
-                path: path($0),
+                title: words.title(of: $0), time: words.tr("posted %@", words.moment($0.publishedAt)), text: $0.text,
+                path: $0.address,
                 asksConfirmation: $0.asksConfirmation)
         }
-        actions = material.unconfirmed(by: guardian.personID).filter { guardian.kind == .weekly && guardian.hears(of: $0.schoolID) }.map {
+        let questions: [LetterWeek.Action] = material.questions(for: guardian, words)
+        let asking: [Announcement] = material.unconfirmed(by: guardian.personID)
+            .filter { guardian.kind == .weekly && guardian.hears(of: $0.schoolID) }
+        actions = questions + asking.map {
             LetterWeek.Action(
                 text: $0.title, note: words.tr("the school asks you to confirm that you have read it"),
-                link: LetterWeek.Link(title: words.tr("Read it"), path: path($0)))
+                link: LetterWeek.Link(title: words.tr("Read it"), path: $0.address))
         }
         self.kids = kids
         staff = comings.map {
@@ -168,10 +171,12 @@ struct LetterContent: Sendable, Codable {
         let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
         heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
-        let unconfirmed = (actions ?? []).map(\.text) + announced.filter(\.asksConfirmation).map(\.title)
-        if let title = unconfirmed.first {
+        let unconfirmed = asking.map(\.title) + announced.filter(\.asksConfirmation).map(\.title)
+        if let title = questions.first?.text {
+            lead = Lead([words.tr("Your answer is awaited: %@", title)], weight: .confirmation, isAlone: false)
+        } else if let title = unconfirmed.first {
             lead = Lead([words.tr("Confirm that you have read «%@»", title)], weight: .confirmation, isAlone: false)
-        } else if let title = announced.last?.title, kids.isEmpty, comings.isEmpty {
+        } else if let title = self.announced?.last?.title, kids.isEmpty, comings.isEmpty {
             lead = Lead([words.tr("The school announces: %@", title)], weight: .other, isAlone: false)
         }
         preview = ""
@@ -180,6 +185,19 @@ struct LetterContent: Sendable, Codable {
         let daily = choice.sendAt.minutes < 16 * 60 ? words.tr("the letter of the day, %@", hour) : words.tr("the evening letter, %@", hour)
         occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : daily
         preview = (firstLines + announced.map(\.title) + staff.suffix(2).map(\.line)).joined(separator: ". ")
+    }
+}
+
+extension LetterMaterial {
+    /// The lines of the questions that wait for a reader's answer. They name no child, whom an erasure would miss.
+    fileprivate func questions(for guardian: DueGuardian, _ words: Words) -> [LetterWeek.Action] {
+        unanswered(by: guardian.personID).compactMap { one in
+            guard let question = one.question, guardian.hears(of: one.schoolID) else { return nil }
+            let own: Words = Words(catalogue: words.catalogue, language: words.language, zone: zone(of: one))
+            return LetterWeek.Action(
+                text: one.title, note: own.plea(of: question, for: []),
+                link: LetterWeek.Link(title: words.tr("Answer"), path: one.address))
+        }
     }
 }
 

@@ -99,9 +99,13 @@ struct LetterMaterial: Sendable {
     }
 
     /// What was announced to somebody since a letter and he has not read, oldest first.
-    func announced(to person: UUID, since: Date) -> [Announcement] { announcements.told(person).filter { $0.publishedAt > since } }
+    func announced(to person: UUID, since: Date) -> [Announcement] { announcements.told(person).filter { $0.toldAt > since } }
 
     func unconfirmed(by person: UUID) -> [Announcement] { announcements.asking(person) }
+
+    func unanswered(by person: UUID) -> [Announcement] { announcements.unanswered(by: person) }
+
+    func zone(of announcement: Announcement) -> SchoolZone { schools[announcement.schoolID]?.zone ?? .moscow }
 
     func schools(of children: [Child], and notices: [StaffNotice]) -> String {
         Set(children.map(\.record.schoolID) + notices.map(\.schoolID)).compactMap { schools[$0]?.name }.sorted().joined(separator: ", ")

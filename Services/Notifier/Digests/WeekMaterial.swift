@@ -144,6 +144,8 @@ struct WeekMaterial: Sendable {
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
 
+    func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
+
     func notes(of child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }
 
     /// Changed bells, holidays and the first day back, of the days ahead.

@@ -3,15 +3,20 @@ import Foundation
 import Kernel
 import Web
 
-/// «Впереди» on the home page: unusual days, then the control works that follow the next school day.
+/// «Впереди» on the home page: unusual days, trips and booked meetings, then the control
+/// works that follow the next school day.
 struct AheadView: Encodable, Sendable {
     struct Line: Encodable, Sendable {
         /// Whom it concerns; nil where that is every child.
         let names: String?
         let text: String
+        /// The page of a trip or a parents' evening.
+        var address: String?
     }
 
     let unusual: [Line]
+    /// Those that «Завтра» does not show.
+    let outings: [Line]
     let works: [Line]
     /// Whether it stands above the children.
     let leads: Bool
@@ -36,9 +41,33 @@ struct AheadView: Encodable, Sendable {
                 return (day: day, text: "\(words.format.longDate(day)) — \(work)")
             }
         }
-        guard !unusual.isEmpty || !works.isEmpty else { return nil }
+        var addresses: [String: String] = [:]
+        var isNear: Bool = false
+        let outings: [Line] = lines { child in
+            let own: Words = Words(catalogue: words.catalogue, language: words.language, zone: child.zone)
+            let shown: Day? = NextDayView(child, own) == nil ? nil : child.nextSchoolDay
+            return child.outingsAtHome.compactMap { outing -> (day: Day, text: String)? in
+                if let shown, outing.touches(shown, in: child.zone) { return nil }
+                let day: Day = child.zone.day(of: outing.begins)
+                let text: String = own.line(outing)
+                addresses[text] = child.address(of: outing) ?? addresses[text]
+                isNear = isNear || day <= child.day + 1
+                return (day: day, text: text)
+            }
+        }
+        guard !unusual.isEmpty || !outings.isEmpty || !works.isEmpty else { return nil }
         self.unusual = unusual
         self.works = works
-        leads = !unusual.isEmpty
+        self.outings = outings.map { Line(names: $0.names, text: $0.text, address: addresses[$0.text]) }
+        leads = !unusual.isEmpty || isNear
     }
+}
+
+extension ChildDay {
+    private var isRepresentative: Bool { sharing.tellsAbsence == true }
+
+    var outingsAtHome: [Outing] { outings(isRepresentative: isRepresentative) }
+
+    /// Nil for a reader to whom its page may be closed.
+    func address(of outing: Outing) -> String? { isRepresentative ? outing.address : nil }
 }

@@ -23,9 +23,10 @@ struct Awaited: Encodable, Sendable {
     /// - Parameter rows: the maximum number of visible rows, including the row that expands the rest.
     init?(waits: [WaitsForReader], missing: [MissingConsent], news: [HomeNews], rows: Int, _ visit: Visit) {
         func line(_ news: HomeNews) -> Line {
-            let detail = news.isWaiting ? visit.tr("confirm that you have read it") : news.note
+            let detail = news.isWaiting && !news.isQuestion ? visit.tr("confirm that you have read it") : news.note
             return Line(
-                child: nil, text: news.title, detail: detail.isEmpty ? nil : detail, action: visit.tr("Read it"), address: news.address)
+                child: nil, text: news.title, detail: detail.isEmpty ? nil : detail,
+                action: news.isQuestion ? visit.tr("Answer") : visit.tr("Read it"), address: news.address)
         }
         // One row for all of them, as they are given on one page.
         let own = missing.filter(\.mayDecide)

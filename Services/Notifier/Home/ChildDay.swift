@@ -56,6 +56,7 @@ struct ChildDay: Sendable {
     let account: Account?
     /// Control works of the next seven days.
     let works: [(day: Day, lesson: LessonSlot)]
+    private let allOutings: [Outing]
 
     var nextSchoolDay: Day? { comes.nextDay?.day }
     /// Homework for the next school day, by subject.
@@ -110,6 +111,7 @@ struct ChildDay: Sendable {
         self.comes = comes
         let isOver: Bool = material.lessons.hours(of: child, on: day).map { $0.ends <= time } ?? true
         unusualDays = isOver ? comes.unusual : material.lessons.unusualDays(of: child)
+        allOutings = material.lessons.outings(of: child)
         works = sharing.diary ? material.lessons.works(of: child) : []
         if let rest {
             next = Coming(day: day, lesson: rest, homework: nil)
@@ -137,6 +139,21 @@ struct ChildDay: Sendable {
         let entries = notices.reversed().drop { $0.kind != .entered }
         let lastExit = notices.first { $0.kind == .left }?.at
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
+    }
+
+    /// The trips and booked meetings of this day and the next seven that the reader is told of, the nearest first.
+    func outings(isRepresentative: Bool) -> [Outing] {
+        allOutings.told(to: sharing, isRepresentative: isRepresentative, at: now)
+    }
+
+    /// The day's trip, where it explains that the gate does not have him inside: while it lasts, and after it if the
+    /// gate has not seen him at all. Nil without the topic of attendance.
+    var trip: Outing? {
+        if case .inside = presence { return nil }
+        return allOutings.last { outing in
+            sharing.attendance && outing.kind == .trip && outing.touches(day, in: zone) && outing.hasBegun(at: now)
+                && (presence == .unknown || isToday && now < outing.ends)
+        }
     }
 
     /// Whether notes cover all his lessons of the day, and the gate has not seen him.

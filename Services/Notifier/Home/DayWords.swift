@@ -17,6 +17,7 @@ extension Words {
     func status(of day: ChildDay) -> String {
         // Who is not told of passages is not told that there was none.
         if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
+        if let trip = day.trip { return whereabouts(on: trip, day) }
         return switch day.presence {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
@@ -27,7 +28,14 @@ extension Words {
 
     /// Where the child is, in a sentence; the pupil himself is spoken to.
     func sentence(of day: ChildDay) -> String {
-        day.sharing.isPupil ? sentenceToPupil(day) : sentenceToFamily(day)
+        if let trip = day.trip { return "\(day.name): \(whereabouts(on: trip, day))." }
+        return day.sharing.isPupil ? sentenceToPupil(day) : sentenceToFamily(day)
+    }
+
+    /// What the school has planned: no gate sees a child on a trip.
+    private func whereabouts(on trip: Outing, _ day: ChildDay) -> String {
+        let end: String = zone.day(of: trip.ends) == day.day ? format.time(trip.ends) : moment(trip.ends)
+        return tr("an event with the class until %@", end)
     }
 
     private func sentenceToFamily(_ day: ChildDay) -> String {

@@ -12,7 +12,7 @@ struct HeadDecisions: Encodable, Sendable {
     /// - Parameter room: how many lines are shown before the rest is folded.
     init(for visit: Visit, room: Int, _ database: Database, _ catalogue: Catalogue) async throws {
         let (waits, news) = try await database.read(keepingPlans: true) { tx in
-            try (WaitsAtWork.all(for: visit, catalogue, in: tx), HomeNews.all(for: visit, in: tx).filter(\.isWaiting))
+            try (WaitsAtWork.all(for: visit, catalogue, in: tx), HomeNews.all(for: visit, catalogue, in: tx).filter(\.isWaiting))
         }
         let lines = Awaited(waits: waits, missing: [], news: news, rows: .max, visit)?.shown ?? []
         shown = Array(lines.prefix(room))

@@ -198,6 +198,8 @@ struct HomePage: Page {
     let ahead: AheadView?
     /// The heading of the next school day, when the page leads with it.
     let nextDayTitle: String?
+    /// In seconds since 1970; the children's streams need not draw again what is this new.
+    let drawnAt: Int
 }
 
 /// One child's article by itself, for other pages and for programs.
@@ -241,7 +243,7 @@ extension HomePage {
                 materials[day] = material
                 return ChildDay(child, for: sharing, at: visit.now, from: material)
             }
-            let (reader, news) = (visit.viewer, try HomeNews.all(for: visit, in: tx))
+            let (reader, news) = (visit.viewer, try HomeNews.all(for: visit, catalogue, in: tx))
             guard !reader.isPupil else {
                 return Read(days: days, news: news, work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx))
             }
@@ -277,7 +279,8 @@ extension HomePage {
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, words),
-            nextDayTitle: NextDayView.heading(of: zip(days, kids), words))
+            nextDayTitle: NextDayView.heading(of: zip(days, kids), words),
+            drawnAt: Int(visit.now.timeIntervalSince1970))
         if menu.contains("my-children") { section = "my-children" }
     }
 }
@@ -302,39 +305,5 @@ extension KidPage {
         guard let found else { throw Problem.notFound }
         let kid = KidView(found, visit.words(catalogue))
         self.init(title: kid.childName, kid: kid)
-    }
-}
-
-/// A child's article that follows what happens.
-struct LivePage: Sendable {
-    let database: Database
-    let pages: Pages
-
-    func events(of child: UUID, for visit: Visit) -> AsyncStream<ServerEvent> {
-        let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self, bufferingPolicy: .bufferingNewest(1))
-        let task = Task {
-            for await _ in LiveFeed.changes.changes(of: child, beginsNow: true) {
-                guard let fragment = try? await fragment(of: child, for: visit) else { break }
-                continuation.yield(ServerEvent("kid", fragment))
-            }
-            continuation.finish()
-        }
-        continuation.onTermination = { _ in task.cancel() }
-        return stream
-    }
-
-    /// The inside of the article as it is now, with the child's homework and figures; what the reader may see is decided anew each time.
-    func fragment(of child: UUID, for visit: Visit) async throws -> String? {
-        let pages = pages
-        return try await database.read(keepingPlans: true) { tx -> String? in
-            let now = max(visit.now, Date())
-            let day = visit.zone.day(of: now)
-            let powers = try Directory.powers(of: visit.viewer, about: [child], at: now, on: day, in: tx)
-            guard powers.may(.seeFeed, child), let record = try Directory.child(child, in: tx) else { return nil }
-            let sharing = Sharing(of: visit.viewer, for: child, by: powers)
-            let story = try ChildDay(record, on: day, for: sharing, at: now, in: tx)
-            return pages.render(
-                KidView(story, visit.words(pages.catalogue)), template: "home/live", language: visit.language)
-        }
     }
 }

@@ -19,6 +19,8 @@ struct NextDayView: Encodable, Sendable {
     /// Says that a note of absence covers the day.
     let excused: String?
     let changes: [String]
+    /// The trips and booked meetings of that day.
+    let outings: [AheadView.Line]
     let works: [String]
     /// Filled for the pupil alone.
     let timetable: [Lesson]
@@ -38,6 +40,9 @@ struct NextDayView: Encodable, Sendable {
         hours = told.prefix(1).uppercased() + told.dropFirst()
         excused = next.isExcused ? words.tr("There is a note of absence for this day") : nil
         changes = words.changes(in: day.comes)
+        outings = day.outingsAtHome.filter { $0.touches(next.day, in: day.zone) }.map {
+            AheadView.Line(names: nil, text: words.lineOfDay($0), address: day.address(of: $0))
+        }
         works = next.works.map { words.tr("class test: %@", words.subjectInSentence($0.subject)) }.withoutRepeats
         timetable = (day.sharing.isPupil ? next.timetable : []).map {
             Lesson(time: "\($0.startsAt.text)–\($0.endsAt.text)", subject: $0.subject, room: $0.room.map(words.room))

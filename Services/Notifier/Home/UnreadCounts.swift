@@ -19,9 +19,10 @@ struct UnreadCounts: Encodable, Sendable {
         let reader = visit.viewer.personID
         let (announcements, messages) = try await database.read(keepingPlans: true) { tx in
             let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
+            let family: AskedFamily = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
             let unread = try UnreadPost(of: reader, in: tx)
             return (
-                try Announcement.countOpen(for: audiences, by: reader, on: visit.today, in: tx)
+                try Announcement.countOpen(for: audiences, by: reader, of: family, on: visit.today, in: tx)
                     + StaffErrand.open(for: visit.viewer, on: visit.today, in: tx).count,
                 try unread.messages + Appeal.waiting(for: reader, in: tx)
             )

@@ -23,7 +23,7 @@ struct WaitingPage: Page {
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let hasHome = visit.viewer.isPupil || !visit.viewer.children.isEmpty
         let (waits, news) = try await database.read(keepingPlans: true) { tx -> ([WaitsForReader], [HomeNews]) in
-            (try WaitsAtWork.all(for: visit, catalogue, in: tx), try hasHome ? [] : HomeNews.all(for: visit, in: tx))
+            (try WaitsAtWork.all(for: visit, catalogue, in: tx), try hasHome ? [] : HomeNews.all(for: visit, catalogue, in: tx))
         }
         (title, missing, self.waits, self.news) = (visit.tr("What waits for you"), [], waits, news)
         isAwaited = !(waits.isEmpty && news.isEmpty)

@@ -153,6 +153,7 @@ extension ChildDay {
     fileprivate var isMissed: Bool {
         guard let last = notices.compactMap(\.attendance).max(by: { $0.lessonNumber < $1.lessonNumber }) else { return false }
         if case .inside = presence { return false }
+        if let trip, now < trip.ends { return false }
         return last.state == .absent && !absences.contains { $0.contains(last.lessonNumber) }
     }
 }

@@ -49,7 +49,7 @@ extension Words {
 
     /// Returns the timeline's caption about the current or next lesson; empty unless the day is today.
     func caption(of day: ChildDay) -> String {
-        guard day.isToday, let last = day.timetable.last else { return "" }
+        guard day.isToday, (day.trip?.ends ?? day.now) <= day.now, let last = day.timetable.last else { return "" }
         let time = zone.timeOfDay(of: day.now)
         func title(_ lesson: LessonSlot) -> String { lesson.isClub ? lesson.subject : subjectInSentence(lesson.subject) }
         if let lesson = day.current, !lesson.isClub, case .inside = day.presence, !day.isMarkedAbsent(from: lesson) {

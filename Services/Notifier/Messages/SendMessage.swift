@@ -45,7 +45,8 @@ struct SendMessage: Sendable {
             guard !to.people.isEmpty else { throw FieldErrors(inputs.recipients, visit.tr("Nobody of them can be reached now.")) }
             try WritingRate.messages.admit(visit.viewer.personID, at: visit.now, in: tx)
             let kept = try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
-            try Self.write(id, title, text, link, kept, to, answers: answers, visit, in: tx)
+            try Self.write(
+                id, title, text, link, kept, to, answers: answers, by: visit.viewer.personID, at: visit.now, in: tx)
             let said = SendCopies.Said(
                 id: id, kind: .message, title: title, text: words, from: try Self.name(of: visit.viewer.personID, in: tx),
                 school: to.schools.count == 1 ? to.schools.first : nil
@@ -89,12 +90,11 @@ struct SendMessage: Sendable {
         return to
     }
 
-    private static func write(
+    /// Stores a message in the boxes of its writer and its addressees.
+    static func write(
         _ id: UUID, _ subject: String, _ text: String, _ link: String?, _ files: [AttachedFile],
-        _ to: AddressBook.Addressees, answers: UUID?, _ visit: Visit, in tx: borrowing Transaction
+        _ to: AddressBook.Addressees, answers: UUID?, by writer: UUID, at now: Date, in tx: borrowing Transaction
     ) throws {
-        let writer = visit.viewer.personID
-        let now = visit.now
         let signature = try tx.first("select signature from contact where person_id = \(writer)", as: String?.self) ?? nil
         try tx.execute(
             """

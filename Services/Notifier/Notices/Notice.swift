@@ -76,7 +76,7 @@ struct Notice: Sendable, Equatable {
         }
         let told = newest.values.sorted { $0.id.uuidString < $1.id.uuidString }
         guard !told.isEmpty else { return }
-        try transaction.execute(
+        try transaction.executeLater(
             """
             insert into notice as known
                 (id, child_id, school_id, day, happened_at, kind, audience, topic, facts, version, ended, changed_at)

@@ -10,6 +10,15 @@ extension Matter {
         Matter(weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual))
     }
 
+    /// - Parameter leads: whether it is near enough for a subject.
+    static func outing(_ outing: Outing, leads: Bool, _ words: Words) -> Matter {
+        let day: String = words.format.date(words.zone.day(of: outing.begins))
+        let headline: String =
+            outing.kind == .trip
+            ? words.tr("an event with the class on %@", day) : words.tr("meetings with teachers on %@", day)
+        return Matter(weight: .calendar, headline: leads ? headline : nil, line: words.line(outing))
+    }
+
     /// What comes after a day: unusual days, which lead when they are near, and the next school day with its changes.
     ///
     /// - Parameter notices: a change of which one of them tells is not told again.

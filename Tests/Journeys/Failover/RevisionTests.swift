@@ -25,7 +25,7 @@ import Testing
 
     private static let offered: [Republication] = [
         IdentityService.republications, LedgerService.republications, CanteenService.republications, AccessService.republications,
-        JournalService.republications,
+        JournalService.republications, NotifierService.republications,
     ].flatMap(\.self)
 
     @Test(.database(IdentityService.migrations)) func identity() async throws { try await hold(IdentityService.self) }

@@ -113,6 +113,69 @@ import Web
         ).count
     }
 
+    @Test("PO-1, PO-5: an agreed trip and booked meetings come for those who may know, and the trip raises no alarm")
+    func outings() async throws {
+        try await school.open()
+        let monday: Day = friday + 3
+        try await publish(monday)
+        let trip: UUID = .v7()
+        let evening: UUID = .v7()
+        let leaves: Date = at(monday, 8)
+        let meets: Date = at(monday + 1, 18)
+        try await school.database.transaction { [school] tx in
+            for (id, title) in [(trip, "В мире звёзд"), (evening, "Вечер встреч")] {
+                try Announcement(
+                    id: id, schoolID: school.school, writtenBy: .v7(), title: title, text: "", audiences: [],
+                    asksConfirmation: false, publishedAt: school.at(9), lastDay: monday + 1, isWithdrawn: false,
+                    readAt: nil, confirmedAt: nil
+                ).publish(in: tx)
+            }
+            try tx.execute(
+                """
+                insert into trip (announcement_id, destination, from_on, until_on, leaves_at, returns_at, begins_at,
+                    price_kopecks, cancels_meals, asks_contact, notes, consent, terms)
+                values (\(trip), 'Планетарий', \(monday), \(monday), '8:00', '14:00', \(leaves), 0,
+                    false, false, '', '', 1)
+                """)
+            try tx.execute(
+                """
+                insert into trip_place (id, trip_id, child_id, version, goes, owed_kopecks, changed_at)
+                select child, \(trip)::uuid, child, 1, child = \(school.masha), 0, now()
+                from unnest(\([school.masha, school.egor])::uuid[]) as child
+                """)
+            try tx.execute(
+                """
+                insert into evening (id, school_id, day, starts_at, ends_at, slot_minutes, walk_minutes,
+                    meetings_per_family)
+                values (\(evening), \(school.school), \(monday + 1), \(meets), \(meets + 7200), 10, 0, 3)
+                """)
+            try tx.execute(
+                """
+                insert into evening_meeting (id, evening_id, teacher_person_id, child_id, starts_at, ends_at)
+                values (\(evening), \(evening), \(UUID.v7()), \(school.masha), \(meets), \(meets + 600))
+                """)
+        }
+        let line: String = "8:00–14:00 — В мире звёзд (Планетарий)"
+        let noon: String = try await home(school.mother, at: at(friday, 12))
+        #expect(noon.contains(/Маша\.<\/b> <a href="[^"]+">Понедельник, 23 ноября, 8:00–14:00/))
+        #expect(noon.contains("Вторник, 24 ноября, 18:00–18:10 — Вечер встреч"))
+        let eve: String = try await home(school.mother, at: at(monday - 1, 18))
+        #expect(eve.ranges(of: line).count == 1 && eve.contains(">" + line))
+        let own: String = try await home(school.masha, at: at(friday, 11))
+        #expect(own.contains(line) && !own.contains("Вечер встреч"))
+        let away: String = try await home(school.mother, at: at(monday, 10))
+        #expect(away.contains("мероприятие с классом до 14:00"))
+        let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let now: Date = at(monday, 10)
+        let told: [String] = try await school.database.read { [school] tx in
+            try Directory.children([school.masha, school.egor], in: tx).map { child in
+                let day = try ChildDay(child, on: monday, for: Sharing(guardianWith: [.attendance]), at: now, in: tx)
+                return "\(day.outingsAtHome.count) \(words.status(of: day))"
+            }
+        }
+        #expect(told == ["0 мероприятие с классом до 14:00", "0 " + words.tr("has not arrived yet")])
+    }
+
     @Test("holidays lead «Впереди» once for both children, and they and the first day back are told on their eves")
     func holidays() async throws {
         try await school.open()

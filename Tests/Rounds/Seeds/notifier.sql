@@ -16,6 +16,12 @@ select put('alert', 'kind', 'marks', 'channel', 'push');
 -- served: count(*) = 0 from digest_due where person_id = own() and quiet_until = 'epoch'
 select put('contact', 'language', 'ru'), put('digest_due');
 
+-- round SettleEvenings fails in evening_meeting
+-- served: count(*) = 0 from evening_meeting where id = own()
+select put('announcement'), put('question'),
+    put('evening', 'starts_at', '2199-01-01 15:00Z', 'ends_at', '2199-01-01 16:00Z', 'slot_minutes', '10'),
+    put('evening_meeting', 'held_until', '2020-01-15');
+
 -- round TellOfUnusualDays fails in unusual_days_told
 -- served: count(*) = 1 from unusual_days_told where school_id = own()
 select put('school_hours');
@@ -26,6 +32,12 @@ select put('year_change', 'watched_until', '2199-01-01', 'heard_at', '2020-01-15
     'plan', jsonb_build_object('changeID', own(), 'version', 1, 'schoolID', own(), 'year', 2026,
     'state', 'applied', 'timesApplied', 1, 'day', '2026-11-27', 'classes', '[]'::jsonb, 'pupils', '[]'::jsonb,
     'ended', false)::text);
+
+-- round FollowTrips fails in trip_answer
+-- served: state = 'away' from trip_answer where trip_id = own()
+select put('announcement', 'kind', 'trip'), put('question'), put('trip_answer'),
+    put('trip', 'from_on', '2199-01-01', 'until_on', '2199-01-01', 'begins_at', '2199-01-01',
+    'leaves_at', '09:00', 'returns_at', '14:00');
 
 -- round CountDownNominals fails in notice
 -- served: count(*) = 1 from notice where child_id = own()

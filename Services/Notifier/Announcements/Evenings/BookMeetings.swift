@@ -1,0 +1,158 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The handlers by which a legal guardian gets a round of meetings, confirms it and changes it (PO-5, PO-6).
+struct BookMeetings: Sendable {
+    let database: Database
+    let messages: EveningMessages
+
+    /// Holds a round with the ticked teachers, in place of the one that was held before.
+    func propose(_ visit: Visit) async throws -> Answer {
+        let pairs: [MeetingPair] = try await visit.formReader().read(MeetingInputs.pairs).withoutRepeats
+        return try await change(visit, dropsHeld: true) { family, tx in
+            guard !pairs.isEmpty else { throw Self.refusal(visit.tr("Tick the teachers whom you want to meet.")) }
+            guard pairs.count <= MeetingPlanner.maximumWishes else {
+                throw Self.refusal(visit.tr("Tick at most %@ teachers at once.", MeetingPlanner.maximumWishes))
+            }
+            let wanted: [FamilyEvening.Option] = try pairs.filter { family.meeting($0) == nil }
+                .map { try Self.openOption($0, of: family, visit) }
+            for evening in family.evenings {
+                let count: Int = wanted.count { $0.evening.id == evening.id }
+                guard count > 0, count > family.allowance(at: evening) else { continue }
+                throw Self.refusal(
+                    visit.tr("The limit of meetings for a family is %@. Tick fewer.", evening.meetingsPerFamily))
+            }
+            let round: [Range<Date>?] = family.planner.propose(
+                wanted.map {
+                    MeetingPlanner.Wish(
+                        teacher: $0.pair.teacher, slots: family.slots(for: $0.pair, at: $0.evening, after: visit.now))
+                })
+            var held: Int = 0
+            for case (let option, let slot?) in zip(wanted, round) {
+                let meeting: EveningMeeting = EveningMeeting(
+                    id: .v7(at: visit.now), eveningID: option.evening.id, pair: option.pair, slot: slot,
+                    heldUntil: visit.now + EveningMeeting.hold)
+                if try meeting.take(in: tx) { held += 1 }
+            }
+            return held < wanted.count ? .partly : nil
+        }
+    }
+
+    func confirm(_ visit: Visit) async throws -> Answer {
+        let sent: [UUID] = try await visit.formReader().read(MeetingInputs.held)
+        let shown: Set<UUID> = Set(sent)
+        return try await change(visit) { family, tx in
+            let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) }
+            guard !shown.isEmpty, meetings.count == shown.count else {
+                throw Self.refusal(visit.tr("These times are no longer held. Ask for a new proposal."))
+            }
+            try tx.execute("update evening_meeting set held_until = null where id = any(\(shown.sorted()))")
+            for meeting in meetings {
+                try EveningWait(eveningID: meeting.eveningID, pair: meeting.pair).end(in: tx)
+                try Question.noteAnswered(meeting.eveningID, for: [meeting.pair.child], on: visit.today, in: tx)
+            }
+            return .booked
+        }
+    }
+
+    /// Moves a meeting to another slot of its teacher.
+    func move(_ visit: Visit) async throws -> Answer {
+        let (pair, time) = try await visit.formReader().read(MeetingInputs.pair, MeetingInputs.time)
+        return try await change(visit) { family, tx in
+            guard let old = family.meeting(pair), let evening = family.evening(old.eveningID) else {
+                throw Self.refusal(visit.tr("This meeting is no longer booked."))
+            }
+            guard evening.takesBookings(at: visit.now) else { throw Self.refusal(visit.tr("Booking is over.")) }
+            let start: Date = evening.zone.date(evening.day, time)
+            let free: [Range<Date>] = family.slots(for: pair, at: evening, after: visit.now)
+            try EveningMeeting.free([old], in: tx)
+            guard let slot = free.first(where: { $0.lowerBound == start }),
+                try EveningMeeting(id: old.id, eveningID: evening.id, pair: pair, slot: slot, heldUntil: old.heldUntil)
+                    .take(in: tx)
+            else { throw Self.refusal(visit.tr("This time is taken, or clashes with another meeting of yours.")) }
+            return .saved
+        }
+    }
+
+    /// Gives up a meeting that has not begun, or a place on a waiting list; also after the deadline.
+    ///
+    /// That is an answer too, so the evening does not wait for the family again.
+    func release(_ visit: Visit) async throws -> Answer {
+        let pair: MeetingPair = try await visit.formReader().read(MeetingInputs.pair)
+        return try await change(visit) { family, tx in
+            guard family.children.contains(where: { $0.id == pair.child }) else { throw Problem.notFound }
+            let ahead: [EveningMeeting] = family.meetings.filter { $0.pair == pair && $0.slot.lowerBound > visit.now }
+            try EveningMeeting.free(ahead, in: tx)
+            for evening in family.evenings { try EveningWait(eveningID: evening.id, pair: pair).end(in: tx) }
+            return .saved
+        }
+    }
+
+    /// Puts the family on a teacher's waiting list.
+    func wait(_ visit: Visit) async throws -> Answer {
+        let pair: MeetingPair = try await visit.formReader().read(MeetingInputs.pair)
+        return try await change(visit) { family, tx in
+            let option: FamilyEvening.Option = try Self.openOption(pair, of: family, visit)
+            if family.meeting(pair) == nil {
+                try EveningWait(eveningID: option.evening.id, pair: pair).begin(at: visit.now, in: tx)
+                try Question.noteAnswered(option.evening.id, for: [pair.child], on: visit.today, in: tx)
+            }
+            return .saved
+        }
+    }
+
+    /// Notes that the family wants no more meetings, so that it is not reminded. It can still book.
+    func decline(_ visit: Visit) async throws -> Answer {
+        try await change(visit, dropsHeld: true) { family, tx in
+            for evening in family.evenings {
+                let children: [UUID] = family.children.filter(evening.invites).map(\.id)
+                try Question.noteAnswered(evening.id, for: children, on: visit.today, in: tx)
+            }
+            return .declined
+        }
+    }
+
+    private static func refusal(_ reason: String) -> FieldErrors { FieldErrors(MeetingInputs.pairs, reason) }
+
+    private static func openOption(
+        _ pair: MeetingPair, of family: FamilyEvening, _ visit: Visit
+    ) throws -> FamilyEvening.Option {
+        guard family.children.contains(where: { $0.id == pair.child }) else { throw Problem.notFound }
+        guard let option = family.option(pair), !option.offer.isAway else {
+            throw refusal(visit.tr("One of these teachers will not be there. Choose again."))
+        }
+        guard option.evening.takesBookings(at: visit.now) else { throw refusal(visit.tr("Booking is over.")) }
+        return option
+    }
+
+    /// Changes the bookings of the user's children under their schools' locks, with waiting lists served around it.
+    private func change(
+        _ visit: Visit, dropsHeld: Bool = false,
+        _ act: @escaping @Sendable (FamilyEvening, borrowing Transaction) throws -> MeetingInputs.Outcome?
+    ) async throws -> Answer {
+        let id: UUID = try visit.uuid("evening")
+        let messages: EveningMessages = messages
+        let outcome: MeetingInputs.Outcome? = try await database.transaction { tx in
+            let children: [ChildRecord] = try Directory.children(
+                of: visit.viewer, .answerQuestions, at: visit.now, in: tx)
+            let schools: [UUID] = Set(children.filter { !$0.hasLeft }.map(\.schoolID)).sorted()
+            try Evening.lock(schools, in: tx)
+            let evenings: [Evening] = try Evening.withSameDay(as: id, at: schools, in: tx)
+            guard children.contains(where: evenings[0].invites) else { throw Problem.notFound }
+            guard !evenings[0].isCancelled else { throw Self.refusal(visit.tr("Booking is over.")) }
+            if dropsHeld {
+                let ids: [UUID] = children.map(\.id)
+                try tx.execute("delete from evening_meeting where child_id = any(\(ids)) and held_until is not null")
+            }
+            for school in schools { try SettleEvenings.settle(school, messages, at: visit.now, in: tx) }
+            let outcome: MeetingInputs.Outcome? = try act(
+                FamilyEvening(of: children, at: evenings, now: visit.now, in: tx), tx)
+            for school in schools { try SettleEvenings.settle(school, messages, at: visit.now, in: tx) }
+            return outcome
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}", id, query: ["done": outcome?.rawValue]))
+    }
+}

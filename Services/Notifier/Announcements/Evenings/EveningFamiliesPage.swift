@@ -1,0 +1,101 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The organiser's view of an evening: who has booked, who is silent, and how full each teacher is.
+struct EveningFamiliesPage: Page {
+    struct Part: Encodable, Sendable {
+        let name: String
+        let count: String
+        let answered: String
+        /// Who has said that he will not book, or has given up what he had.
+        let declined: String
+        let silent: String
+    }
+
+    struct Teacher: Encodable, Sendable {
+        let name: String
+        let note: String
+    }
+
+    /// For how many children the families have just been reminded.
+    static let reminded: Input<Int?> = Input.whole("reminded", in: 0...100_000).optional
+    static let template: String = "evenings/families"
+    let title: String
+    let section: String = "announcements"
+    let about: String
+    let evening: String
+    let when: String
+    let done: String?
+    /// How many pupils have a meeting or a place on a waiting list.
+    let booked: Int
+    let all: Int
+    let classes: [Part]
+    let isOneClass: Bool
+    let teachers: [Teacher]
+    /// When the silent were last reminded.
+    let remindedAt: String?
+    /// The address that reminds the silent; nil if there are none, booking is over, or that was lately done.
+    let reminder: String?
+    let cancellation: Confirmation?
+}
+
+extension EveningFamiliesPage {
+    init(for visit: Visit, in tx: borrowing Transaction) throws {
+        let evening: Evening = try Evening.one(visit.uuid("evening"), in: tx)
+        guard !evening.isCancelled, try evening.isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
+        let pupils: [ChildRecord] = try evening.pupils(in: tx)
+        let meetings: [EveningMeeting] = try EveningMeeting.all(of: evening, in: tx)
+        let waits: [EveningWait] = try EveningWait.all(at: [evening.id], in: tx)
+        let answered: Set<UUID> = Set((meetings.map(\.pair) + waits.map(\.pair)).map(\.child))
+        let offers: EveningOffers = try EveningOffers(at: [evening.id], in: tx)
+        let teachers: [PersonRecord] = try Directory.people(
+            EveningTeachers(of: pupils, on: evening.day, in: tx).all.sorted(), in: tx
+        ).values.sortedByName { NameOrder($0.name, id: $0.id) }
+        func names(_ some: [ChildRecord]) -> String {
+            some.compactMap(\.name?.listed).sortedByName().joined(separator: ", ")
+        }
+        func note(_ teacher: UUID) -> String {
+            let offer: EveningOffer = offers.of(teacher, at: evening.id)
+            guard !offer.isAway else { return visit.tr("will not be there") }
+            let taken: Int = meetings.count { $0.pair.teacher == teacher }
+            let waiting: Int = waits.count { $0.pair.teacher == teacher }
+            let parts: [String?] = [
+                visit.tr("booked: %@ of %@", taken, evening.slots.count(where: offer.offers)),
+                waiting > 0 ? visit.tr("on the waiting list: %@", waiting) : nil,
+                offer.room.map { visit.tr("room: %@", $0) },
+            ]
+            return parts.compactMap(\.self).joined(separator: " · ")
+        }
+        let classes: [Part] = Set(pupils.compactMap(\.className)).sorted().map { name in
+            let own: [ChildRecord] = pupils.filter { $0.className == name }
+            let booked: [ChildRecord] = own.filter { answered.contains($0.id) }
+            return Part(
+                name: name.text, count: visit.tr("booked: %@ of %@", booked.count, own.count), answered: names(booked),
+                declined: names(own.filter { !answered.contains($0.id) && evening.answered.contains($0.id) }),
+                silent: names(own.filter { !evening.answered.contains($0.id) }))
+        }
+        let booked: Int = pupils.count { answered.contains($0.id) }
+        let question: Question? = try Announcement.one(evening.id, by: visit.viewer.personID, in: tx)?.question
+        let mayRemind: Bool = question?.mayRemind(at: visit.now) == true
+        self.init(
+            title: visit.tr("Who has booked"), about: evening.title, evening: evening.address,
+            when: evening.when(visit.format),
+            done: visit.query(Self.reminded).map { visit.tr("Families reminded: %@.", $0) },
+            booked: booked, all: pupils.count, classes: classes, isOneClass: classes.count == 1,
+            teachers: teachers.map { Teacher(name: $0.name.full, note: note($0.id)) },
+            remindedAt: question?.remindedAt.map {
+                visit.tr("The silent were reminded %@.", visit.format.moment($0, now: visit.now))
+            },
+            reminder: mayRemind && pupils.contains { !evening.answered.contains($0.id) }
+                ? Routes.address("/notifier/evenings/{evening}/reminder", evening.id) : nil,
+            cancellation: evening.isAhead(at: visit.now)
+                ? Confirmation(
+                    id: "cancel", button: visit.tr("Cancel the evening"), heading: visit.tr("Cancel all the meetings?"),
+                    sentence: visit.tr("Families and teachers are told. This cannot be undone."),
+                    action: Routes.address("/notifier/evenings/{evening}/end", evening.id),
+                    decision: visit.tr("Cancel the evening")) : nil)
+    }
+}

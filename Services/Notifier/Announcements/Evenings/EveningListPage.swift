@@ -1,0 +1,79 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A teacher's list of an evening, to read and to print, with the form of his room, hours and breaks.
+struct EveningListPage: Page {
+    struct Slot: Encodable, Sendable {
+        let time: String
+        let isOffered: Bool
+        /// The pupil whose family comes; nil for a slot that is not booked.
+        let pupil: String?
+        /// Whether he is booked then at another evening.
+        let isElsewhere: Bool
+    }
+
+    static let template: String = "evenings/list"
+    let title: String
+    var section: String = "announcements"
+    let about: String
+    let evening: String
+    let note: String
+    let done: String?
+    let slots: [Slot]
+    /// The pupils on his waiting list, in its order.
+    let waiting: String
+    /// The address of the form; nil once the evening is over.
+    let offer: String?
+    let room: Field
+    let isAway: Bool
+    let wrong: String?
+    let isUnfolded: Bool
+}
+
+extension EveningListPage {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        self = try await database.read { try EveningListPage(form, in: $0) }
+    }
+
+    private init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
+        let visit: Visit = form.visit
+        let teacher: UUID = visit.viewer.personID
+        let inputs: EveningOfferInputs = OrganiseEvening.offerInputs
+        let evening: Evening = try Evening.one(visit.uuid("evening"), in: tx)
+        guard !evening.isCancelled, try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
+        let offer: EveningOffer = try EveningOffers(at: [evening.id], in: tx).of(teacher, at: evening.id)
+        let meetings: [EveningMeeting] = try EveningMeeting.standing(
+            with: [teacher], orAbout: [], onDayOf: evening, at: visit.now, in: tx
+        ).filter { $0.heldUntil == nil }
+        let own: [EveningMeeting] = meetings.filter { $0.eveningID == evening.id }
+        let waiting: [UUID] = try EveningWait.all(at: [evening.id], in: tx).filter { $0.pair.teacher == teacher }
+            .map(\.pair.child)
+        let children: [ChildRecord] = try Directory.children(own.map(\.pair.child) + waiting, in: tx)
+        func name(_ id: UUID) -> String {
+            let child: ChildRecord? = children.first { $0.id == id }
+            return [child?.name?.listed, child?.className?.text].compactMap(\.self).joined(separator: ", ")
+        }
+        let note: [String?] = [
+            visit.viewer.name, evening.when(visit.format), offer.room.map { visit.tr("room: %@", $0) },
+        ]
+        self.init(
+            title: visit.tr("My meetings"), about: evening.title, evening: evening.address,
+            note: note.compactMap(\.self).joined(separator: " · "),
+            done: visit.isAsked(.saved) ? visit.tr("Saved.") : nil,
+            slots: evening.slots.map { slot in
+                Slot(
+                    time: evening.time(slot.lowerBound), isOffered: !offer.closedSlots.contains(slot.lowerBound),
+                    pupil: own.first { $0.slot == slot }.map { name($0.pair.child) },
+                    isElsewhere: meetings.contains { $0.eveningID != evening.id && $0.slot.overlaps(slot) })
+            }, waiting: waiting.map(name).joined(separator: "; "),
+            offer: evening.isAhead(at: visit.now)
+                ? Routes.address("/notifier/evenings/{evening}/offer", evening.id) : nil,
+            room: form.field(inputs.room, offer.room), isAway: offer.isAway,
+            wrong: form.errors[inputs.slots] ?? form.errors[inputs.isAway],
+            isUnfolded: form.typed != nil || offer.isAway || offer.room == nil)
+    }
+}

@@ -1,0 +1,139 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// The child whom a meeting is about, and the teacher whom it is with.
+struct MeetingPair: Sendable, Hashable {
+    let child: UUID
+    let teacher: UUID
+
+    /// The pair as a form sends it.
+    var key: String { "\(child.text)_\(teacher.text)" }
+}
+
+extension MeetingPair {
+    init?(key: String) {
+        let parts: [UUID?] = key.split(separator: "_").map { UUID(uuidString: String($0)) }
+        guard parts.count == 2, let child = parts[0], let teacher = parts[1] else { return nil }
+        self.init(child: child, teacher: teacher)
+    }
+}
+
+/// A slot that a family has booked, or that is held for it.
+struct EveningMeeting: Sendable {
+    /// For how long a proposed round is held (PO-5).
+    static let hold: TimeInterval = 120
+
+    let id: UUID
+    let eveningID: UUID
+    let pair: MeetingPair
+    let slot: Range<Date>
+    /// Nil once it is confirmed.
+    var heldUntil: Date?
+    /// The walking time of its evening, as it was read.
+    var walkMinutes: Int = 0
+
+    /// Returns an evening's confirmed meetings in the order of time.
+    static func all(of evening: Evening, in tx: borrowing Transaction) throws -> [EveningMeeting] {
+        try found("m.evening_id = \(evening.id) and m.held_until is null", in: tx)
+    }
+
+    /// Returns what is booked or still held with these teachers or about these children, at any evening of a day.
+    static func standing(
+        with teachers: [UUID], orAbout children: [UUID], onDayOf evening: Evening, at now: Date,
+        in tx: borrowing Transaction
+    ) throws -> [EveningMeeting] {
+        let day: Range<Date> = evening.zone.bounds(of: evening.day)
+        return try found(
+            """
+            (m.teacher_person_id = any(\(teachers)) or m.child_id = any(\(children)))
+                and m.starts_at >= \(day.lowerBound) and m.starts_at < \(day.upperBound)
+                and (m.held_until is null or m.held_until > \(now))
+            """, in: tx)
+    }
+
+    private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [EveningMeeting] {
+        try tx.records(
+            """
+            select m.id, m.evening_id, m.child_id, m.teacher_person_id, m.starts_at, m.ends_at, m.held_until,
+                e.walk_minutes
+            from evening_meeting m join evening e on e.id = m.evening_id where \(condition) order by m.starts_at, m.id
+            """
+        ) { row in
+            try EveningMeeting(
+                id: row["id"], eveningID: row["evening_id"],
+                pair: MeetingPair(child: row["child_id"], teacher: row["teacher_person_id"]),
+                slot: row["starts_at", as: Date.self]..<row["ends_at", as: Date.self], heldUntil: row["held_until"],
+                walkMinutes: row["walk_minutes"])
+        }
+    }
+
+    /// Stores it; false if the database refuses, because the teacher has another family then (PO-6).
+    func take(in tx: borrowing Transaction) throws -> Bool {
+        try tx.execute(
+            """
+            insert into evening_meeting (id, evening_id, teacher_person_id, child_id, starts_at, ends_at, held_until)
+            values (\(id), \(eveningID), \(pair.teacher), \(pair.child), \(slot.lowerBound), \(slot.upperBound),
+                \(heldUntil))
+            on conflict do nothing
+            """) == 1
+    }
+
+    /// Frees slots for good: the evening waits again for a child who is left with nothing.
+    static func cancel(_ meetings: [EveningMeeting], in tx: borrowing Transaction) throws {
+        try free(meetings, in: tx)
+        for meeting in meetings where meeting.heldUntil == nil {
+            try reopen(meeting.eveningID, for: meeting.pair.child, in: tx)
+        }
+    }
+
+    /// Lets an evening wait for a child's family again, unless it has a meeting or a place on a waiting list.
+    static func reopen(_ evening: UUID, for child: UUID, in tx: borrowing Transaction) throws {
+        let kept: Int? = try tx.first(
+            """
+            select 1::bigint from evening_meeting
+            where evening_id = \(evening) and child_id = \(child) and held_until is null
+            union all select 1 from evening_wait where evening_id = \(evening) and child_id = \(child) limit 1
+            """, as: Int.self)
+        if kept == nil { try Question.noteSilent(evening, for: [child], in: tx) }
+    }
+
+    static func free(_ meetings: [EveningMeeting], in tx: borrowing Transaction) throws {
+        guard !meetings.isEmpty else { return }
+        try tx.execute("delete from evening_meeting where id = any(\(meetings.map(\.id)))")
+    }
+}
+
+/// A family's place on a teacher's waiting list.
+struct EveningWait: Sendable {
+    let eveningID: UUID
+    let pair: MeetingPair
+
+    /// Returns the waiting lists of some evenings; whoever asked first stands first.
+    static func all(at evenings: [UUID], in tx: borrowing Transaction) throws -> [EveningWait] {
+        try tx.rows(
+            """
+            select evening_id, child_id, teacher_person_id from evening_wait where evening_id = any(\(evenings))
+            order by asked_at, child_id, teacher_person_id
+            """, as: UUID.self, UUID.self, UUID.self
+        ).map { evening, child, teacher in
+            EveningWait(eveningID: evening, pair: MeetingPair(child: child, teacher: teacher))
+        }
+    }
+
+    func begin(at now: Date, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into evening_wait (evening_id, teacher_person_id, child_id, asked_at)
+            values (\(eveningID), \(pair.teacher), \(pair.child), \(now)) on conflict do nothing
+            """)
+    }
+
+    func end(in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            delete from evening_wait
+            where evening_id = \(eveningID) and teacher_person_id = \(pair.teacher) and child_id = \(pair.child)
+            """)
+    }
+}

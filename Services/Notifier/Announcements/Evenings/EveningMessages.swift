@@ -1,0 +1,70 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Tells what has changed in a booking, by a message: it reaches those who get no letters too, and can be answered.
+struct EveningMessages: Sendable {
+    let copies: SendCopies
+
+    /// Tells a family, in the teacher's name, that a slot has come to it from the waiting list.
+    func tell(given meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
+        let details: Details = try Details(of: meeting, at: evening, now: now, in: tx)
+        try send(evening, from: meeting.pair.teacher, to: details.parents, at: now, in: tx) { words in
+            let advice: String = words.tr(
+                "You were on the waiting list, and this time is now yours. If it does not suit you, give it up.")
+            return (words.tr("A time with the teacher has come free"), details.line(words) + "\n" + advice)
+        }
+    }
+
+    /// Tells a family that its meeting will not take place.
+    func tell(
+        lost meeting: EveningMeeting, at evening: Evening, from writer: UUID, now: Date, in tx: borrowing Transaction
+    ) throws {
+        let details: Details = try Details(of: meeting, at: evening, now: now, in: tx)
+        try send(evening, from: writer, to: details.parents, at: now, in: tx) { words in
+            let reason: String = words.tr("The teacher cannot meet you at this time.")
+            return (words.tr("Your meeting with the teacher is cancelled"), details.line(words) + "\n" + reason)
+        }
+    }
+
+    private struct Details {
+        let parents: [UUID]
+        private let day: Day
+        private let time: String
+        private let teacher: String
+
+        init(of meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
+            let pair: MeetingPair = meeting.pair
+            parents = try Question.answerers(for: [pair.child], on: evening.zone.day(of: now), in: tx)
+            day = evening.day
+            time = evening.time(meeting.slot.lowerBound)
+            teacher = try Directory.person(pair.teacher, in: tx)?.name.full ?? ""
+        }
+
+        func line(_ words: Words) -> String { "\(words.format.longDate(day)), \(time). \(teacher)." }
+    }
+
+    /// Writes one message for each language that the people read.
+    private func send(
+        _ evening: Evening, from writer: UUID, to people: [UUID], at now: Date,
+        in tx: borrowing Transaction, _ compose: (Words) -> (title: String, text: String)
+    ) throws {
+        let readers: [UUID] = Set(people).subtracting([writer]).sorted()
+        let languages: [UUID: Language] = try Language.ofReaders(readers, in: tx)
+        let name: String = try Directory.person(writer, in: tx)?.name.full ?? ""
+        for (language, same) in Dictionary(grouping: readers, by: { languages[$0] ?? .russian }) {
+            let id: UUID = .v7(at: now)
+            let said = compose(Words(catalogue: copies.pages.catalogue, language: language, zone: evening.zone))
+            let to: AddressBook.Addressees = AddressBook.Addressees(
+                people: Dictionary(uniqueKeysWithValues: same.map { ($0, true) }), schools: [evening.schoolID])
+            let text: String = said.text + "\n\n" + copies.publicAddress + evening.address
+            try SendMessage.write(id, said.title, text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
+            try copies.send(
+                SendCopies.Said(
+                    id: id, kind: .message, title: said.title, text: text, from: name, school: evening.schoolID),
+                to: same, at: now, in: tx)
+        }
+    }
+}

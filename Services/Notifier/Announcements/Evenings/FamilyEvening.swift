@@ -1,0 +1,97 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// What one family has booked on a day and what it still can, over all the evenings that invite its children.
+struct FamilyEvening: Sendable {
+    /// A teacher whom the family can ask for.
+    struct Option: Sendable {
+        let pair: MeetingPair
+        let evening: Evening
+        let teaching: EveningTeachers.Teaching
+        let offer: EveningOffer
+    }
+
+    /// The children who are invited.
+    let children: [ChildRecord]
+    let evenings: [Evening]
+    let options: [Option]
+    let offers: EveningOffers
+    /// What is booked or held about these children.
+    let meetings: [EveningMeeting]
+    let planner: MeetingPlanner
+    /// The same with their siblings', to whose meetings one of their parents goes as well.
+    private let ofSiblings: [EveningMeeting]
+    /// Everything that takes up these teachers.
+    private let taken: [EveningMeeting]
+
+    /// - Parameter all: evenings of one day, at least one. A child whom several invite books at the first that is open.
+    init(of family: [ChildRecord], at all: [Evening], now: Date, in tx: borrowing Transaction) throws {
+        let evenings: [Evening] = all.filter { !$0.isCancelled && family.contains(where: $0.invites) }
+        let children: [ChildRecord] = family.filter { child in evenings.contains { $0.invites(child) } }
+        let ids: [UUID] = children.map(\.id)
+        let teachers: EveningTeachers = try EveningTeachers(of: children, on: all[0].day, in: tx)
+        let offers: EveningOffers = try EveningOffers(at: evenings.map(\.id), in: tx)
+        let siblings: [UUID] = try ids + Self.siblings(of: ids, in: tx)
+        taken = try EveningMeeting.standing(
+            with: teachers.all.sorted(), orAbout: siblings, onDayOf: all[0], at: now, in: tx)
+        ofSiblings = taken.filter { siblings.contains($0.pair.child) }
+        meetings = ofSiblings.filter { ids.contains($0.pair.child) }
+        let walk: Int = (evenings.map(\.walkMinutes) + ofSiblings.map(\.walkMinutes)).max() ?? 0
+        planner = MeetingPlanner(walk: TimeInterval(walk * 60))
+        options = children.flatMap { child -> [Option] in
+            let own: [Evening] = evenings.filter { $0.invites(child) }
+            let evening: Evening = own.first { $0.takesBookings(at: now) } ?? own[0]
+            return (teachers.ofPupil[child.id] ?? [:]).map { teacher, teaching in
+                Option(
+                    pair: MeetingPair(child: child.id, teacher: teacher), evening: evening, teaching: teaching,
+                    offer: offers.of(teacher, at: evening.id))
+            }
+        }
+        self.children = children
+        self.evenings = evenings
+        self.offers = offers
+    }
+
+    func option(_ pair: MeetingPair) -> Option? { options.first { $0.pair == pair } }
+
+    func meeting(_ pair: MeetingPair) -> EveningMeeting? { meetings.first { $0.pair == pair } }
+
+    func evening(_ id: UUID) -> Evening? { evenings.first { $0.id == id } }
+
+    /// How many more meetings the family may have at an evening; what is only held does not count.
+    func allowance(at evening: Evening) -> Int {
+        let own: [UUID] = meetings.filter { $0.heldUntil != nil }.map(\.id)
+        return evening.meetingsPerFamily - ofSiblings.count { $0.eveningID == evening.id && !own.contains($0.id) }
+    }
+
+    /// Whether the family has all the meetings of an evening that it may, with those that are held.
+    func isAtLimit(of evening: Evening) -> Bool {
+        ofSiblings.count { $0.eveningID == evening.id } >= evening.meetingsPerFamily
+    }
+
+    /// Returns the slots after a moment that the teacher has free and that fit the family's other meetings.
+    func slots(for pair: MeetingPair, at evening: Evening, after moment: Date) -> [Range<Date>] {
+        let offer: EveningOffer = offers.of(pair.teacher, at: evening.id)
+        let busy: [EveningMeeting] = taken.filter { $0.pair.teacher == pair.teacher && $0.pair != pair }
+        let others: [EveningMeeting] = ofSiblings.filter { $0.pair != pair }
+        return evening.slots.filter { slot in
+            slot.lowerBound > moment && offer.offers(slot) && !busy.contains { $0.slot.overlaps(slot) }
+                && others.allSatisfy {
+                    planner.allows(slot, with: pair.teacher, beside: $0.slot, with: $0.pair.teacher)
+                }
+        }
+    }
+
+    /// Returns the children who share a legal guardian with one of these.
+    private static func siblings(of children: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
+        try tx.rows(
+            """
+            select distinct other.child_id from \(Directory.childrenOfGuardians) g
+            join \(Directory.representatives) own on own.guardian_id = g.guardian_id and own.child_id = g.child_id
+            join \(Directory.representatives) other on other.guardian_id = g.guardian_id
+            where g.child_id = any(\(children))
+            """, as: UUID.self)
+    }
+}

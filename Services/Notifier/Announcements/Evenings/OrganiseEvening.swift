@@ -1,0 +1,156 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The handlers of the staff: announcing an evening, a teacher's offer, reminding and cancelling (PO-5).
+struct OrganiseEvening: Sendable {
+    let database: Database
+    let messages: EveningMessages
+
+    static let inputs: EveningInputs = EveningInputs()
+    static let offerInputs: EveningOfferInputs = EveningOfferInputs()
+
+    private var asking: AskFamilies { AskFamilies(copies: messages.copies) }
+
+    func publish(_ visit: Visit) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let id: UUID = .v7(at: visit.now)
+        let asking: AskFamilies = asking
+        try await database.transaction { tx in
+            try Self.evening(id, from: reader, in: tx).publish(by: asking, at: visit.now, in: tx)
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}", id, query: ["done": "published"]))
+    }
+
+    private static func evening(_ id: UUID, from reader: FormReader, in tx: borrowing Transaction) throws -> Evening {
+        let visit: Visit = reader.visit
+        let (day, begins, ends, slot, walk, limit, deadline, title, text, classes) = try reader.read(
+            inputs.day, inputs.begins, inputs.ends, inputs.slotMinutes, inputs.walkMinutes, inputs.meetingsPerFamily,
+            inputs.deadline, inputs.headline, inputs.text, inputs.classes)
+        let own: AnnouncementPlaces = try AnnouncementPlaces(of: visit.viewer, in: tx)
+        let (school, places) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: own)
+        let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+        let today: Day = zone.day(of: visit.now)
+        let start: Date = zone.date(day, begins)
+        let end: Date = zone.date(day, ends)
+        let count: Int = MeetingPlanner.slots(from: start, until: end, minutes: slot).count
+        var errors: FieldErrors = FieldErrors()
+        if start <= visit.now { errors[inputs.begins] = visit.tr("This time has already passed.") }
+        if count == 0 { errors[inputs.ends] = visit.tr("Leave time for at least one meeting.") }
+        if count > EveningInputs.maximumSlots {
+            errors[inputs.ends] = visit.tr(
+                "A teacher can have at most %@ meetings. End earlier or make them longer.", EveningInputs.maximumSlots)
+        }
+        if let deadline, deadline < today || deadline > day {
+            errors[inputs.deadline] = visit.tr("Choose a day from today to the day of the meetings.")
+        }
+        try errors.throwIfAny()
+        let people: [Audience.People] = [.guardians, .classTeachers, .subjectTeachers]
+        // A class's teachers are found by what they teach, a school's only by their role.
+        let taught: [UUID] = places == [school] ? own.classes.filter { $0.schoolID == school }.map(\.id) : []
+        let audiences: [Audience] =
+            people.flatMap { kind in places.map { Audience(kind, $0) } } + taught.map { Audience(.subjectTeachers, $0) }
+        // The text says when, because lists and letters show it without the evening's own fields.
+        let when: String = "\(visit.format.longDate(day)), \(begins.text)–\(ends.text)."
+        return Evening(
+            id: id, schoolID: school, zone: zone, writtenBy: visit.viewer.personID,
+            title: title ?? visit.name(of: AnnouncementKind.evening),
+            text: when + "\n" + (text ?? visit.tr("Parents book short meetings with teachers in the cabinet.")),
+            audiences: Set(audiences), day: day, hours: start..<end, slotMinutes: slot, walkMinutes: walk,
+            meetingsPerFamily: limit, closesAt: min(end, zone.start(of: (deadline ?? max(today, day - 1)) + 1)))
+    }
+
+    /// Shows an evening's page, and notes that its reader has opened the announcement.
+    func open(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> EveningPage {
+        let id: UUID = try visit.uuid("evening")
+        let reader: UUID = visit.viewer.personID
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let (page, isUnread) = try await database.read { tx in
+            let children: [ChildRecord] = try Directory.children(
+                of: visit.viewer, .answerQuestions, at: visit.now, in: tx)
+            let evenings: [Evening] = try Evening.withSameDay(as: id, at: children.map(\.schoolID), for: reader, in: tx)
+            return (
+                try EveningPage(of: evenings, form, in: tx), evenings[0].isUnread && evenings[0].writtenBy != reader
+            )
+        }
+        if isUnread {
+            try await database.transaction {
+                try Announcement.note(id, readBy: reader, isConfirmed: false, at: visit.now, in: $0)
+            }
+        }
+        return page
+    }
+
+    /// Stores what a teacher offers, and tells each family whose slot he has taken away.
+    func offer(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("evening")
+        let teacher: UUID = visit.viewer.personID
+        let reader: FormReader = try await visit.formReader()
+        let inputs: EveningOfferInputs = Self.offerInputs
+        let messages: EveningMessages = messages
+        try await database.transaction { tx in
+            let evening: Evening = try Self.locked(id, in: tx)
+            guard try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
+            let (room, times, isAway) = try reader.read(inputs.room, inputs.slots, inputs.isAway)
+            guard evening.isAhead(at: visit.now) else { throw FieldErrors(inputs.slots, visit.tr("Booking is over.")) }
+            let closed: [Date] = evening.slots.map(\.lowerBound).filter {
+                !times.contains(evening.zone.timeOfDay(of: $0))
+            }
+            guard isAway || closed.count < evening.slots.count else {
+                throw FieldErrors(inputs.slots, visit.tr("Leave at least one time, or say that you will not be there."))
+            }
+            let offer: EveningOffer = EveningOffer(
+                eveningID: id, teacher: teacher, room: room, closedSlots: closed, isAway: isAway)
+            try offer.save(in: tx)
+            let lost: [EveningMeeting] = try EveningMeeting.standing(
+                with: [teacher], orAbout: [], onDayOf: evening, at: visit.now, in: tx
+            ).filter { $0.eveningID == id && $0.slot.upperBound > visit.now && !offer.offers($0.slot) }
+            try EveningMeeting.cancel(lost, in: tx)
+            for meeting in lost where meeting.heldUntil == nil {
+                try messages.tell(lost: meeting, at: evening, from: teacher, now: visit.now, in: tx)
+            }
+            for wait in try EveningWait.all(at: [id], in: tx) where isAway && wait.pair.teacher == teacher {
+                try wait.end(in: tx)
+                try EveningMeeting.reopen(id, for: wait.pair.child, in: tx)
+            }
+            try SettleEvenings.settle(evening.schoolID, messages, at: visit.now, in: tx)
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}/list", id, query: ["saved": 1]))
+    }
+
+    func remind(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("evening")
+        let asking: AskFamilies = asking
+        let count: Int? = try await database.transaction { tx in
+            guard try Evening.one(id, in: tx).isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
+            guard case .reminded(let children) = try asking.remind(id, at: visit.now, in: tx) else { return nil }
+            return children
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}/families", id, query: ["reminded": count]))
+    }
+
+    func cancel(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("evening")
+        let asking: AskFamilies = asking
+        let messages: EveningMessages = messages
+        try await database.transaction { tx in
+            let evening: Evening = try Self.locked(id, in: tx)
+            guard try evening.isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
+            guard evening.isAhead(at: visit.now) else { return }
+            try asking.cancel(
+                id, at: visit.now, note: { $0.tr("The evening is cancelled, and so are all its meetings.") }, in: tx)
+            try tx.execute("delete from evening_wait where evening_id = \(id)")
+            // This frees its meetings, and the teachers' time may go to another evening's waiting list.
+            try SettleEvenings.settle(evening.schoolID, messages, at: visit.now, in: tx)
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}", id))
+    }
+
+    /// Returns an evening as it is once its school's lock is held.
+    private static func locked(_ id: UUID, in tx: borrowing Transaction) throws -> Evening {
+        try Evening.lock([Evening.one(id, in: tx).schoolID], in: tx)
+        return try Evening.one(id, in: tx)
+    }
+}

@@ -1,0 +1,38 @@
+import Foundation
+import Kernel
+import Web
+
+/// The fields of a new poll.
+struct PollInputs: Inputs {
+    /// The school; if omitted, the author's first.
+    let school: Input<UUID?> = Input.identifier("school", .tr("School")).optional
+    /// The chosen classes; none means all that the author may address.
+    let classes: Input<[UUID]> = Input.identifier("class").many
+    let headline: Input<String> = Input.headline(.tr("What you ask")).ifEmpty(.tr("Write your question."))
+    let options: Input<[String]> = Input<String>
+        .text("options", .tr("Answers to choose from"), maximumLength: 2_000, hint: .tr("One on each line."))
+        .converted(.tr("Write from 2 to 10 answers, one on each line."), read: Self.lines, written: Self.text)
+        .explained(.tr("Write from 2 to 10 answers, one on each line."))
+        .checked(.tr("An answer may have at most 120 characters.")) { all, _ in all.allSatisfy { $0.count <= 120 } }
+        .checked(.tr("Two answers are the same.")) { all, _ in Set(all.map { $0.lowercased() }).count == all.count }
+    let allowsSeveral: Input<Bool> = Input.tick("several")
+    let isAnonymous: Input<Bool> = Input.tick("anonymous")
+    let lastDay: Input<Day> = Input.day("until", .tr("Last day of the poll"))
+        .within(days: 0...366).explained(.tr("Choose a day from today on, within a year."))
+    let details: Input<String> = Input.text("text", .tr("Explanation, if needed"), maximumLength: 2_000).or("")
+
+    private static func lines(of text: String) -> [String]? {
+        let all: [String] = text.split(whereSeparator: \.isNewline)
+            .map { $0.split(whereSeparator: \.isWhitespace).joined(separator: " ") }.filter { !$0.isEmpty }
+        return Poll.numbersOfOptions.contains(all.count) ? all : nil
+    }
+
+    private static func text(of lines: [String]) -> String { lines.joined(separator: "\n") }
+}
+
+/// The field of an answer to a poll.
+struct PollAnswerInputs: Inputs {
+    /// Places in the poll's options, from 0.
+    let chosen: Input<[Int]> = Input.whole("option", in: 0...Poll.numbersOfOptions.upperBound - 1).many
+        .explained(.tr("Choose one of the answers."))
+}

@@ -1,0 +1,121 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// One answer about one child: who gave it, when and how (PO-2).
+struct TripAnswer: Sendable, Equatable {
+    enum State: String, Sendable {
+        case holds
+        /// Its parent has lost the right to answer.
+        case lapsed
+        /// The pupil is in none of the trip's classes.
+        case away
+        /// A paper that was entered by mistake, or a lapsed answer after which the family has answered anew.
+        case void
+    }
+
+    let childID: UUID
+    let isYes: Bool
+    /// A parent, or the member of staff who entered a paper.
+    let answeredBy: UUID
+    let isOnPaper: Bool
+    let answeredAt: Date
+    let consent: String
+    var state: State = .holds
+
+    /// Whose answer it is, which his next one replaces. All papers are one voice, nil.
+    var voice: UUID? { isOnPaper ? nil : answeredBy }
+
+    func add(to trip: Trip, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update trip_answer set state = 'void'
+            where trip_id = \(trip.id) and child_id = \(childID) and state = 'lapsed'
+            """)
+        try tx.execute(
+            """
+            insert into trip_answer (trip_id, child_id, terms, is_yes, answered_by, is_on_paper, answered_at, consent)
+            values (\(trip.id), \(childID), \(trip.terms), \(isYes), \(answeredBy), \(isOnPaper), \(answeredAt),
+                \(consent))
+            """)
+    }
+
+    /// The state that `trip_answer w` of `announcement a` has by today's classes and rights.
+    static func presentState(at now: Date) -> SQL {
+        """
+        case when not exists (
+            select from \(Directory.pupilsOfRegisters) p left join \(Directory.pupilsInClasses) c using (person_id)
+            where p.person_id = w.child_id and p.school_id = a.school_id
+                and a.audiences && array['guardians ' || p.person_id, 'guardians ' || c.class_id]) then 'away'
+        when w.is_on_paper or exists (
+            select from \(Directory.childrenOfGuardians) g
+            join \(Directory.representatives) r using (guardian_id, child_id)
+            where g.guardian_id = w.answered_by and g.child_id = w.child_id and (g.until_on is null
+                or g.until_on >= (\(now)::timestamptz at time zone g.time_zone)::date)) then 'holds'
+        else 'lapsed' end
+        """
+    }
+}
+
+extension TripAnswer: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            childID: row["child_id"], isYes: row["is_yes"], answeredBy: row["answered_by"],
+            isOnPaper: row["is_on_paper"], answeredAt: row["answered_at"], consent: row["consent"],
+            state: State(rawValue: row["state"]) ?? .void)
+    }
+}
+
+/// What one child's answers come to: silence is no, and anybody's no wins (PO-3).
+struct TripConsent: Sendable, Equatable {
+    enum Standing: Sendable { case agreed, refused, silent }
+
+    /// The last answer of each voice, oldest first.
+    private(set) var voices: [TripAnswer] = []
+    private(set) var standing: Standing = .silent
+    /// Whether a yes was withdrawn after the deadline, so that the price stays owed.
+    private(set) var isWithdrawnLate: Bool = false
+
+    /// Of a family that has said nothing.
+    init() {}
+
+    /// - Parameter answers: to the present terms, oldest first.
+    init(_ answers: [TripAnswer], closesAt: Date) {
+        for answer in answers where answer.state == .holds {
+            voices = voices.filter { $0.voice != answer.voice } + [answer]
+            let goes: Bool = voices.allSatisfy(\.isYes)
+            isWithdrawnLate = !goes && (isWithdrawnLate || standing == .agreed && answer.answeredAt >= closesAt)
+            standing = goes ? .agreed : .refused
+        }
+        // Nobody goes, or pays, merely because a no has lapsed: the family is asked anew.
+        let lapsed = Dictionary(grouping: answers.filter { $0.state == .lapsed }, by: \.answeredBy)
+        if standing == .agreed, lapsed.values.contains(where: { $0.last?.isYes == false }) { self = TripConsent() }
+    }
+
+    /// The answer that decides: the last no, or else the last yes.
+    var deciding: TripAnswer? { voices.last { !$0.isYes } ?? voices.last }
+
+    func answer(of voice: UUID?) -> TripAnswer? { voices.first { $0.voice == voice } }
+
+    func owed(for trip: Trip) -> Money {
+        !trip.isCancelled && (standing == .agreed || isWithdrawnLate) ? trip.plan.price : .zero
+    }
+
+    /// Returns by child what the answers come to; a child without answers is not there.
+    ///
+    /// - Parameter children: nil for all.
+    static func all(of trip: Trip, for children: [UUID]? = nil, in tx: borrowing Transaction) throws -> [UUID:
+        TripConsent]
+    {
+        let isWanted: SQL = children.map { "child_id = any(\($0))" } ?? "true"
+        let answers: [TripAnswer] = try tx.records(
+            """
+            select child_id, is_yes, answered_by, is_on_paper, answered_at, consent, state from trip_answer
+            where trip_id = \(trip.id) and terms = \(trip.terms) and \(isWanted) order by id
+            """, as: TripAnswer.self)
+        return Dictionary(grouping: answers, by: \.childID).mapValues {
+            TripConsent($0, closesAt: trip.question.closesAt)
+        }
+    }
+}

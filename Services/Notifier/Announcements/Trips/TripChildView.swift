@@ -1,0 +1,158 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A reader's own children on a trip, or the pupil himself, with what he may know and do about each.
+struct TripFamily: Sendable {
+    struct Child: Sendable {
+        let record: ChildRecord
+        let consent: TripConsent
+        let mayAnswer: Bool
+        let seesMoney: Bool
+    }
+
+    private(set) var children: [Child] = []
+    private(set) var payments: [UUID: TripPayment] = [:]
+    private(set) var contacts: [UUID: String] = [:]
+    private(set) var people: [UUID: PersonRecord] = [:]
+
+    init(of viewer: Viewer, _ powers: Powers, on trip: Trip, in tx: borrowing Transaction) throws {
+        let ids: [UUID] = viewer.isPupil ? [viewer.personID] : powers.children(for: .readMessages)
+        let own: [ChildRecord] = try Directory.children(ids, in: tx).filter(trip.asks(about:))
+        guard !own.isEmpty, !trip.announcement.isWithdrawn else { return }
+        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, for: own.map(\.id), in: tx)
+        let answerable: [UUID] = powers.children(for: .answerQuestions)
+        let paying: [UUID] = powers.children(for: .seeMoney)
+        children = own.map {
+            Child(
+                record: $0, consent: consents[$0.id] ?? TripConsent(), mayAnswer: answerable.contains($0.id),
+                seesMoney: paying.contains($0.id))
+        }
+        if trip.terms > 1 || trip.plan.price > .zero, children.contains(where: \.seesMoney) {
+            payments = try TripPayment.all(of: trip.id, in: tx)
+        }
+        if trip.plan.asksContact, children.contains(where: \.mayAnswer) {
+            contacts = try TripContact.offered(to: viewer.personID, for: own.map(\.id), on: trip.id, in: tx)
+        }
+        let answerers: [UUID] = consents.values.flatMap(\.voices).map(\.answeredBy)
+        people = try Directory.people(answerers + [trip.announcement.writtenBy], in: tx)
+    }
+}
+
+/// One child's answer on a trip's page, and his parent's form.
+struct TripChildView: Encodable, Sendable {
+    struct Buttons: Encodable, Sendable {
+        let address: String
+        /// The words to agree to; nil where a yes is not offered.
+        let consent: String?
+        let contact: Field?
+        /// What follows from a press for the money.
+        let money: String?
+        /// Whether the page says that the price stays owed.
+        let isWarned: Bool
+        let yes: String?
+        let no: String?
+        /// Whether the reader has answered, so that the form is folded.
+        let isFolded: Bool
+    }
+
+    let name: String
+    let accent: String
+    let standing: String
+    /// Who answered, when and how; for parents only.
+    let voices: [String]
+    let explanation: String?
+    let payment: String?
+    let wrong: String?
+    let buttons: Buttons?
+}
+
+extension TripChildView {
+    init(_ child: TripFamily.Child, of family: TripFamily, on trip: Trip, _ form: FormRenderer) {
+        let visit: Visit = form.visit
+        let consent: TripConsent = child.consent
+        let standing: String =
+            switch consent.standing {
+            case .agreed: visit.tr("Consent is given")
+            case .refused: visit.tr("Does not take part")
+            case .silent: visit.tr("No answer yet")
+            }
+        self.init(
+            name: child.record.name?.given ?? "", accent: child.record.accent.rawValue,
+            standing: trip.isCancelled ? visit.tr("Does not take part") : standing,
+            voices: (child.mayAnswer ? consent.voices : []).map {
+                let signature: String = visit.signature(of: $0, on: trip, family.people)
+                return $0.isYes ? visit.tr("Consent: %@", signature) : visit.tr("Refusal: %@", signature)
+            },
+            explanation: Self.explanation(child, trip, visit),
+            payment: child.seesMoney
+                ? Self.payment(family.payments[child.record.id], consent.owed(for: trip), visit) : nil,
+            wrong: form.errors[AnswerTrip.inputs.isYes],
+            buttons: Buttons(for: child, offering: family.contacts[child.record.id], on: trip, form))
+    }
+
+    private static func explanation(_ child: TripFamily.Child, _ trip: Trip, _ visit: Visit) -> String? {
+        guard !trip.isCancelled, !trip.hasBegun(at: visit.now) else { return nil }
+        let consent: TripConsent = child.consent
+        guard child.mayAnswer else {
+            return consent.standing == .silent ? visit.tr("A parent or legal guardian gives the answer.") : nil
+        }
+        if let refusal = consent.voices.last(where: { !$0.isYes && $0.voice != visit.viewer.personID }) {
+            return refusal.isOnPaper
+                ? visit.tr("The school has a refusal on paper. If you have changed your mind, tell the teacher.")
+                : visit.tr(
+                    "The other parent has said no for now. The child goes when neither objects: do talk it over.")
+        }
+        if consent.standing != .agreed, !trip.question.isOpen(at: visit.now) {
+            return visit.tr("The last day for answers has passed. If the child is to go after all, ask the teacher.")
+        }
+        guard consent.standing == .silent else { return nil }
+        return trip.terms > 1
+            ? visit.tr("The date, place or price has changed, so earlier answers no longer count.")
+            : visit.tr("Without an answer the child does not go.")
+    }
+
+    private static func payment(_ payment: TripPayment?, _ owed: Money, _ visit: Visit) -> String? {
+        let paid: Money = payment?.paid ?? .zero
+        if paid > owed { return visit.tr("%@ will return to the account.", visit.format.money(paid - owed)) }
+        guard owed > .zero else { return nil }
+        if paid == owed { return visit.tr("%@ is paid from the account.", visit.format.money(paid)) }
+        return payment?.unpaid ?? .zero > .zero
+            ? visit.tr("The account lacks money: %@ is charged after a top-up.", visit.format.money(owed - paid))
+            : visit.tr("%@ will be charged to the account.", visit.format.money(owed - paid))
+    }
+}
+
+extension TripChildView.Buttons {
+    /// Nil where the reader has nothing to press.
+    fileprivate init?(for child: TripFamily.Child, offering contact: String?, on trip: Trip, _ form: FormRenderer) {
+        let visit: Visit = form.visit
+        guard child.mayAnswer, !trip.isCancelled, !trip.hasBegun(at: visit.now) else { return nil }
+        let id: UUID = child.record.id
+        let own: Bool? = child.consent.answer(of: visit.viewer.personID)?.isYes
+        let isOpen: Bool = trip.question.isOpen(at: visit.now)
+        let goes: Bool = child.consent.standing == .agreed
+        guard isOpen || goes else { return nil }
+        let offersYes: Bool = isOpen && own != true
+        let takesContact: Bool = trip.plan.asksContact && (offersYes || own == true)
+        let price: String = visit.format.money(trip.plan.price)
+        let deadline: String = visit.format.date(trip.deadline)
+        let money: String =
+            isOpen
+            ? visit.tr(
+                "A consent costs %@ from the child's account. Withdraw it by %@, and it returns; later it stays owed.",
+                price, deadline)
+            : visit.tr("The last day for answers has passed: if you refuse now, %@ stays owed.", price)
+        self.init(
+            address: Routes.address("/notifier/children/{child}/trips/{trip}/answer", id, trip.id),
+            consent: offersYes ? trip.plan.consent : nil,
+            contact: takesContact ? form.field(AnswerTrip.inputs.contact, contact, id: "phone-\(id.text)") : nil,
+            money: trip.plan.price > .zero ? money : nil, isWarned: !isOpen,
+            yes: offersYes ? visit.tr("I give my consent") : takesContact ? visit.tr("Save the telephone") : nil,
+            no: own == false ? nil : own == true ? visit.tr("Withdraw my consent") : visit.tr("I refuse"),
+            isFolded: (own != nil || goes) && form.typed == nil)
+    }
+}

@@ -1,0 +1,121 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// The page of a trip: what it is, each own child's answer, and for the staff all answers. Opening it never answers.
+struct TripPage: Page {
+    /// What the form before this page has done.
+    enum Outcome: String, Sendable, CaseIterable {
+        case published, saved, askedAgain, answered, reminded
+    }
+
+    static let template: String = "trips/show"
+    static let done: Input<Outcome> = Input.choice("done", of: Outcome.allCases)
+    let title: String
+    let section: String = "announcements"
+    let note: String
+    let done: String?
+    let cancelled: String?
+    let when: String
+    let destination: String
+    /// Nil for a pupil, and for an adult to whom money is closed (AC-06).
+    let price: String?
+    /// Nil for a pupil, who is asked nothing.
+    let deadline: String?
+    let cancelsMeals: Bool
+    let notes: String
+    /// The number of the dates, place and price, which an answer sends back.
+    let terms: Int
+    let children: [TripChildView]
+    let answers: TripAnswersView?
+
+    static func after(_ outcome: Outcome, _ trip: UUID) -> Answer {
+        .seeOther(Routes.address("/notifier/trips/{trip}", trip, query: ["done": outcome.rawValue]))
+    }
+}
+
+extension TripPage {
+    private struct Reading: Sendable {
+        let trip: Trip
+        let family: TripFamily
+        let roll: TripRoll?
+        let isTold: Bool
+        let author: String?
+
+        init(for visit: Visit, in tx: borrowing Transaction) throws {
+            let viewer: Viewer = visit.viewer
+            let powers: Powers = try Directory.powers(of: viewer, about: [], at: visit.now, on: visit.today, in: tx)
+            guard let trip = try Trip.one(visit.uuid("trip"), by: viewer.personID, in: tx) else {
+                throw Problem.notFound
+            }
+            let told: Announcement = trip.announcement
+            let staff: TripStaff? = try TripStaff(viewer, of: trip, in: tx)
+            isTold =
+                try !told.isWithdrawn
+                && !told.audiences.isDisjoint(with: Audience.all(with: viewer, at: visit.now, in: tx))
+            guard isTold || staff != nil else { throw Problem.notFound }
+            self.trip = trip
+            family = try TripFamily(of: viewer, powers, on: trip, in: tx)
+            roll = try staff.map { try TripRoll(of: trip, for: $0, at: visit.now, in: tx) }
+            author = try Directory.person(told.writtenBy, in: tx)?.name.full
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let read: Reading = try await database.read { try Reading(for: visit, in: $0) }
+        let trip: Trip = read.trip
+        let reader: UUID = visit.viewer.personID
+        if read.isTold, trip.announcement.readAt == nil, trip.announcement.writtenBy != reader, visit.method != .head {
+            try await database.transaction {
+                try Announcement.note(trip.id, readBy: reader, isConfirmed: false, at: visit.now, in: $0)
+            }
+        }
+        let sent = try await FormRenderer(for: visit, errors: errors)
+        let fresh = FormRenderer(for: visit, typed: nil)
+        // A refused answer names its child in the path; a refused paper names none.
+        let refused: UUID? = try? visit.uuid("child")
+        let seesPrice: Bool = read.roll != nil || read.family.children.contains { $0.mayAnswer || $0.seesMoney }
+        let price: Money = trip.plan.price
+        self.init(
+            title: trip.announcement.title,
+            note: [visit.posted(trip.announcement.publishedAt), read.author].compactMap(\.self).joined(
+                separator: " · "),
+            done: visit.query(Self.done).map { Self.sentence($0, visit) },
+            cancelled: trip.isCancelled
+                ? visit.tr("The trip is cancelled.")
+                : trip.announcement.isWithdrawn ? visit.tr("It was taken back: nobody else sees it.") : nil,
+            when: trip.plan.when(visit.format), destination: trip.plan.destination,
+            price: seesPrice ? price > .zero ? visit.format.money(price) : visit.tr("free of charge") : nil,
+            deadline: visit.viewer.isPupil ? nil : visit.format.date(trip.deadline),
+            cancelsMeals: trip.plan.cancelsMeals && !trip.isCancelled, notes: trip.plan.notes, terms: trip.terms,
+            children: read.family.children.map {
+                TripChildView($0, of: read.family, on: trip, $0.record.id == refused ? sent : fresh)
+            },
+            answers: read.roll.map { TripAnswersView($0, refused == nil ? sent : fresh) })
+    }
+
+    private static func sentence(_ outcome: Outcome, _ visit: Visit) -> String {
+        switch outcome {
+        case .published: visit.tr("It is published, and the parents are asked.")
+        case .saved: visit.tr("It is saved.")
+        case .askedAgain: visit.tr("It is saved, and the parents are asked again.")
+        case .answered: visit.tr("Your answer is saved.")
+        case .reminded: visit.tr("Those who have not answered are reminded.")
+        }
+    }
+}
+
+extension Visit {
+    /// «Белова Анна Ивановна, вчера, 16:05, в кабинете», by the clock of the trip's school.
+    func signature(of answer: TripAnswer, on trip: Trip, _ people: [UUID: PersonRecord]) -> String {
+        let who: String = people[answer.answeredBy]?.name.full ?? KeptBook.nobody
+        let day: String = format.date(trip.zone.day(of: answer.answeredAt), thisYear: today.year)
+        let moment: String = "\(day), \(trip.zone.timeOfDay(of: answer.answeredAt).text)"
+        return answer.isOnPaper
+            ? tr("on paper; entered %@, %@", moment, who) : tr("%@, %@, in the cabinet", who, moment)
+    }
+}

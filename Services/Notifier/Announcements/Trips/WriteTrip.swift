@@ -1,0 +1,150 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Web
+
+/// The handlers with which the staff make, change and cancel a trip, and remind the silent.
+struct WriteTrip: Sendable {
+    let database: Database
+    let asking: AskFamilies
+    let places: TripPlaces
+
+    static let inputs: TripInputs = TripInputs()
+
+    func make(_ visit: Visit) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let id: UUID = .v7(at: visit.now)
+        try await database.transaction { tx in
+            let classes: [ClassRecord] = try Self.classes(in: reader, tx)
+            guard let first = classes.first, let school = try Directory.school(first.schoolID, in: tx) else {
+                throw Problem.notFound
+            }
+            let draft = try TripDraft(reader, at: school, changing: nil)
+            let people: [Audience.People] = [.guardians, .pupils, .classTeachers]
+            let announcement = Announcement(
+                id: id, schoolID: school.id, writtenBy: visit.viewer.personID, title: draft.title,
+                text: draft.plan.announced(visit.format),
+                audiences: Set(people.flatMap { kind in classes.map { Audience(kind, $0.id) } }),
+                asksConfirmation: false,
+                publishedAt: visit.now, lastDay: draft.plan.until, isWithdrawn: false, readAt: nil, confirmedAt: nil,
+                kind: .trip)
+            try asking.ask(announcement, until: draft.closesAt, at: visit.now, in: tx)
+            try draft.plan.store(id, terms: 1, zone: school.zone, in: tx)
+        }
+        return TripPage.after(.published, id)
+    }
+
+    private static func classes(in reader: FormReader, _ tx: borrowing Transaction) throws -> [ClassRecord] {
+        let visit: Visit = reader.visit
+        let own: [ClassRecord] = try AnnouncementPlaces(of: visit.viewer, in: tx).classes
+        let sent: [UUID] = try reader.read(inputs.classes)
+        let named: Set<UUID> = Set(sent)
+        let chosen: [ClassRecord] = named.isEmpty && own.count == 1 ? own : own.filter { named.contains($0.id) }
+        guard chosen.count >= named.count else { throw Problem.badRequest }
+        guard Set(chosen.map(\.schoolID)).count == 1 else {
+            throw FieldErrors(inputs.classes, visit.tr("Choose the classes that go, all of one school."))
+        }
+        return chosen
+    }
+
+    func change(_ visit: Visit) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let id: UUID = try visit.uuid("trip")
+        let isAskedAgain: Bool = try await database.transaction { tx in
+            let before: Trip = try Self.led(id, by: visit, in: tx)
+            guard before.mayChange(at: visit.now) else { throw Problem.tripIsOver }
+            guard let school = try Directory.school(before.announcement.schoolID, in: tx) else {
+                throw Problem.notFound
+            }
+            let draft = try TripDraft(reader, at: school, changing: before)
+            let plan: TripPlan = draft.plan
+            let asksAgain: Bool = plan.asksAgain(after: before.plan)
+            try plan.store(id, terms: before.terms + (asksAgain ? 1 : 0), zone: before.zone, in: tx)
+            try tx.execute(
+                """
+                update announcement set title = \(draft.title), body = \(plan.announced(visit.format)),
+                    last_on = \(plan.until)
+                where id = \(id)
+                """)
+            if asksAgain {
+                try asking.askAgain(
+                    id, until: draft.closesAt, at: visit.now, note: { $0.tr("Earlier answers no longer count.") },
+                    in: tx)
+            } else {
+                try Question.close(id, at: draft.closesAt, in: tx)
+            }
+            guard let trip = try Trip.one(id, in: tx) else { throw Problem.notFound }
+            if !asksAgain, plan.leavesAt != before.plan.leavesAt || plan.returnsAt != before.plan.returnsAt {
+                try tellOfNewHours(of: trip, from: school, at: visit.now, in: tx)
+            }
+            let isChanged: Bool = plan != before.plan || draft.title != before.announcement.title
+            try places.settle(trip, isChanged: isChanged, at: visit.now, in: tx)
+            return asksAgain
+        }
+        return TripPage.after(isAskedAgain ? .askedAgain : .saved, id)
+    }
+
+    /// New hours ask nobody again, but a family must know when to bring and fetch the child.
+    private func tellOfNewHours(of trip: Trip, from school: SchoolRecord, at now: Date, in tx: borrowing Transaction)
+        throws
+    {
+        let told: Announcement = trip.announcement
+        try tx.execute("delete from announcement_reading where announcement_id = \(trip.id)")
+        let said = SendCopies.Said(
+            id: .v7(at: now), kind: .announcement, title: told.title, text: told.text, from: school.name,
+            school: school.id, place: told.address,
+            note: { $0.tr("The hours have changed. Answers that were given still count.") })
+        try asking.copies.send(said, to: told.people(on: trip.zone.day(of: now), in: tx), at: now, in: tx)
+    }
+
+    func cancel(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("trip")
+        try await database.transaction { tx in
+            let trip: Trip = try Self.led(id, by: visit, in: tx)
+            guard trip.isCancelled || trip.mayCancel(at: visit.now) else { throw Problem.tripIsOver }
+            try cancel(id, at: visit.now, in: tx)
+        }
+        return .seeOther(AnnouncementKind.trip.address(of: id))
+    }
+
+    /// Ends all places and tells the families. A trip that is long over stays as it was.
+    func cancel(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        guard try Trip.locked(id, in: tx)?.mayCancel(at: now) == true else { return }
+        try asking.cancel(id, at: now, in: tx)
+        if let trip = try Trip.one(id, in: tx) { try places.settle(trip, at: now, in: tx) }
+    }
+
+    func remind(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("trip")
+        let outcome: AskFamilies.Reminding = try await database.transaction { tx in
+            try asking.remind(Self.led(id, by: visit, in: tx).id, at: visit.now, in: tx)
+        }
+        guard case .reminded = outcome else { return .seeOther(AnnouncementKind.trip.address(of: id)) }
+        return TripPage.after(.reminded, id)
+    }
+
+    /// Returns a trip that the user leads, locked.
+    private static func led(_ id: UUID, by visit: Visit, in tx: borrowing Transaction) throws -> Trip {
+        guard let trip = try Trip.locked(id, in: tx), try TripStaff(visit.viewer, of: trip, in: tx)?.leads == true
+        else {
+            throw Problem.notFound
+        }
+        return trip
+    }
+}
+
+extension WriteTrip {
+    init(_ parts: Parts) {
+        self.init(
+            database: parts.database,
+            asking: AskFamilies(copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)),
+            places: TripPlaces(outbox: parts.outbox))
+    }
+}
+
+extension Problem {
+    static var tripIsOver: Problem { Problem(.conflict, "The trip is over or cancelled") }
+}

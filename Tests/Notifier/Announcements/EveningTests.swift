@@ -1,0 +1,163 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+@Suite("Parents' evenings", .database(NotifierService.migrations)) struct EveningTests {
+    private typealias Fields = [(String, String)]
+
+    /// Announces an evening in a week, and returns its address.
+    private func announce(by browser: Browser, _ school: TalkingSchool, _ more: Fields = []) async throws -> String {
+        let sent = try await browser.post("/notifier/evenings", [("day", (school.today + 7).iso)] + more)
+        try #require(sent.status == .seeOther)
+        return String(sent.location.prefix { $0 != "?" })
+    }
+
+    private func with(_ teacher: TalkingSchool.Person, about child: UUID) -> (String, String) {
+        ("with", MeetingPair(child: child, teacher: teacher.id).key)
+    }
+
+    /// One field of each of a family's meetings that are `held` or `booked`.
+    private func values(_ field: String, _ list: String, _ browser: Browser, _ page: String) async throws -> [String] {
+        let booking: [String: Any]? = try await browser.json(page)["booking"] as? [String: Any]
+        return (booking?[list] as? [[String: Any]] ?? []).compactMap { $0[field] as? String }
+    }
+
+    private func shownRound(_ browser: Browser, _ page: String) async throws -> Fields {
+        try await values("id", "held", browser, page).map { ("meeting", $0) }
+    }
+
+    private func subjects(_ school: TalkingSchool, to person: TalkingSchool.Person) async throws -> [String] {
+        try await school.database.read { tx in
+            try Mailbox(owner: person.id).messages(sent: false, order: .date, limit: 10, in: tx).map(\.subject)
+        }
+    }
+
+    private func family(_ school: TalkingSchool, _ id: UUID, of children: [UUID], isLegal: Bool = true) async throws {
+        let rights: RightsChanged = RightsChanged(
+            personID: id, version: 2, roles: [],
+            children: children.map {
+                Guardianship(childID: $0, topics: Topic.allCases, isPrimary: false, until: nil, isLegal: isLegal)
+            })
+        try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
+    }
+
+    @Test("PO-5, PO-6: a mother of two gets one round over two classes' evenings, shares it, moves it and loses a slot")
+    func motherOfTwo() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6401)
+        try await school.story { browsers in
+            let children: [UUID] = [school.pupil(0).id, school.pupil(1).id]
+            try await family(school, school.mother(0).id, of: children)
+            try await family(school, school.mother(2).id, of: children, isLegal: false)
+            let leader: TalkingSchool.Person = school.person(.classTeacher)
+            let algebra: [TalkingSchool.Person] = school.people.filter { $0.name.given == "Учитель" }
+            let mother: Browser = try await browsers.of(school.mother(0))
+            let father: Browser = try await browsers.of(school.mother(1))
+            let organiser: Browser = try await browsers.of(leader)
+            let teacher: Browser = try await browsers.of(algebra[0])
+            let page: String = try await announce(by: organiser, school)
+            let second: String = try await announce(
+                by: browsers.of(school.person(.director)), school, [("class", school.classes[1].id.text)])
+
+            let log: StatementLog = StatementLog()
+            _ = try await mother.get("/notifier/unread")
+            let opened: String = try await log.noting { try await mother.get(page).body }
+            #expect(log.statements.count <= 15)
+            #expect(opened.contains(algebra[1].name.full) && !opened.contains("Тренер"))
+            let wanted: Fields = [
+                with(leader, about: children[0]), with(algebra[0], about: children[0]),
+                with(algebra[1], about: children[1]),
+            ]
+            // An adult who was only let in reads; a pupil and another school's family do not even that.
+            let aunt: Browser = try await browsers.of(school.mother(2))
+            #expect(try await aunt.get(page).status == .ok)
+            for person in [school.mother(2), school.pupil(0), school.mother(3)] {
+                #expect(try await browsers.of(person).post("\(page)/proposal", wanted).status == .notFound)
+            }
+            #expect(try await mother.post("\(page)/proposal").status == .unprocessableContent)
+
+            try await mother.post("\(page)/proposal", wanted)
+            let late: Fields = try await shownRound(mother, page)
+            try await school.database.execute("update evening_meeting set held_until = now() - interval '1 second'")
+            #expect(try await mother.post("\(page)/confirmation", late).status == .unprocessableContent)
+            try await mother.post("\(page)/proposal", wanted)
+            let round: Fields = try await shownRound(mother, page)
+            for _ in 1...2 { #expect(try await mother.post("\(page)/confirmation", round).status == .seeOther) }
+            #expect(try await values("time", "booked", mother, page) == ["18:00", "18:20", "18:40"])
+
+            // The other parent of the second child sees that child's meeting, and cannot move it onto the sibling's.
+            #expect(try await values("time", "booked", father, second) == ["18:40"])
+            let clash = try await father.post("\(second)/move", [wanted[2], ("time", "18:30")])
+            #expect(clash.status == .unprocessableContent)
+            try await father.post("\(second)/move", [wanted[2], ("time", "19:00")])
+            #expect(try await teacher.get("\(page)/list").body.contains(school.pupil(0).name.listed))
+            #expect(try await mother.get("\(page)/list").status == .notFound)
+            #expect(try await organiser.json("\(page)/families")["booked"] as? Int == 1)
+            #expect(try await organiser.post("\(page)/reminder").location.hasSuffix("reminded=2"))
+
+            try await teacher.post("\(page)/offer", [("room", "21"), ("slot", "19:40")])
+            #expect(try await values("time", "booked", mother, page) == ["18:00", "19:00"])
+            #expect(try await subjects(school, to: school.mother(0)) == ["Ваша встреча с учителем отменена"])
+            #expect(try await subjects(school, to: school.mother(2)).isEmpty)
+            try await organiser.post("\(page)/end")
+            #expect(try await mother.get(page).body.contains("Все встречи этого вечера отменены"))
+            #expect(try await values("time", "booked", mother, second) == ["19:00"])
+        }
+    }
+
+    @Test("PO-5, PO-6: two families take the last slot at once; the other waits, and gets it when the pupil leaves")
+    func lastSlot() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6402)
+        try await school.story { browsers in
+            let leader: TalkingSchool.Person = school.person(.classTeacher)
+            let organiser: Browser = try await browsers.of(leader)
+            let page: String = try await announce(by: organiser, school, [("ends", "18:10"), ("limit", "1")])
+            let parents: [TalkingSchool.Person] = school.people.filter { $0.name.given == "Мама" }
+            let both: [Browser] = [try await browsers.of(parents[0]), try await browsers.of(parents[1])]
+            let children: [UUID] = [parents[0].children[0].id, parents[1].children[0].id]
+            let wishes: Fields = children.map { with(leader, about: $0) }
+            let tooMany: Fields = [wishes[0], with(school.person(.subjectTeacher), about: children[0])]
+            #expect(try await both[0].post("\(page)/proposal", tooMany).status == .unprocessableContent)
+            async let first = both[0].post("\(page)/proposal", [wishes[0]])
+            async let second = both[1].post("\(page)/proposal", [wishes[1]])
+            let lost: [Bool] = try await [first, second].map { $0.location.hasSuffix("partly") }
+            try #require(lost[0] != lost[1])
+            let winner: Int = lost[0] ? 1 : 0
+            let loser: Int = 1 - winner
+            try await both[winner].post("\(page)/confirmation", shownRound(both[winner], page))
+            try await both[loser].post("\(page)/waiting", [wishes[loser]])
+            let seen: String = try await both[loser].get(page).body
+            #expect(seen.contains("вы в листе ожидания") && !seen.contains(children[winner].text))
+
+            // The database refuses the teacher's time by itself, also to another evening with other slots.
+            let other: String = try await announce(by: organiser, school, [("slot", "15")])
+            let id: UUID = try #require(UUID(uuidString: String(other.suffix(36))))
+            let isTaken: Bool = try await school.database.transaction { tx in
+                try EveningMeeting(
+                    id: .v7(), eveningID: id, pair: MeetingPair(child: children[loser], teacher: leader.id),
+                    slot: Evening.one(id, in: tx).slots[0]
+                ).take(in: tx)
+            }
+            #expect(!isTaken)
+
+            let left: PupilChanged = PupilChanged(
+                personID: children[winner], version: 2, schoolID: school.schools[1], classID: school.classes[2].id,
+                accountNumber: "4079000000", pupilCode: "I99")
+            try await school.database.transaction { _ = try Directory.apply([Told(left)], in: $0) }
+            let round: SettleEvenings = SettleEvenings(try await school.parts())
+            #expect(try await round.settle(at: Date()) == 2)
+            #expect(try await round.settle(at: Date()) == 0)
+            #expect(try await values("time", "booked", both[loser], page) == ["18:00"])
+            #expect(try await subjects(school, to: parents[loser]) == ["У учителя освободилось время"])
+            try await both[loser].post("\(page)/release", [wishes[loser]])
+            #expect(try await values("time", "booked", both[loser], page).isEmpty)
+        }
+    }
+}

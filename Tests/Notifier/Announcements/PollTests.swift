@@ -1,0 +1,288 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Hummingbird
+import JWTKit
+import Kernel
+import Logging
+import Postgres
+import Support
+import Synchronization
+import Testing
+
+@testable import Notifier
+@testable import Service
+@testable import Web
+
+@Suite("Polls, and how a question waits", .database(NotifierService.migrations)) struct PollTests {
+    private typealias Person = TalkingSchool.Person
+
+    private let school: TalkingSchool = TalkingSchool(seed: 64)
+
+    /// The mothers of the first school's six pupils.
+    private var mothers: [Person] {
+        let pupils: [UUID] = school.people.filter { $0.home?.school == school.schools[0] }.map(\.id)
+        return school.people.filter { $0.name.given == "Мама" && pupils.contains($0.children[0].id) }
+    }
+
+    /// - Returns: the poll's identifier.
+    private func make(by author: Browser, _ more: [(String, String)] = []) async throws -> UUID {
+        let form: [(String, String)] = [
+            ("headline", "Куда поедем"), ("options", "Планетарий\r\n\r\n Зоопарк \r\nТеатр"),
+            ("until", (school.today + 3).iso),
+        ]
+        let made = try await author.post("/notifier/polls", form + more)
+        let id: UUID? = made.location.prefix { $0 != "?" }.split(separator: "/").last.flatMap {
+            UUID(uuidString: String($0))
+        }
+        return try #require(id)
+    }
+
+    private func path(_ poll: UUID) -> String { "/notifier/polls/\(poll.text)" }
+
+    private func ballot(_ poll: UUID, _ child: UUID) -> String {
+        "/notifier/children/\(child.text)/polls/\(poll.text)/answer"
+    }
+
+    private func counts(_ poll: UUID, _ browser: Browser) async throws -> [Int] {
+        try await (browser.json(path(poll))["bars"] as? [[String: Any]] ?? []).compactMap { $0["count"] as? Int }
+    }
+
+    /// What waits for an answer on a reader's home page.
+    private func waiting(_ browser: Browser) async throws -> [String] {
+        let news: [[String: Any]] = try await browser.json("/notifier/home")["news"] as? [[String: Any]] ?? []
+        return news.filter { $0["isQuestion"] as? Bool == true }.compactMap { $0["note"] as? String }
+    }
+
+    private func number(_ query: SQL) async throws -> [Int] {
+        try await school.database.rows("select \(query)", as: Int.self)
+    }
+
+    private func subjects(to person: Person) async throws -> [String] {
+        try await school.database.rows(
+            "select subject from letter where person_id = \(person.id) and state = 'waiting' order by subject",
+            as: String.self)
+    }
+
+    /// Gives the first mother a second child, whose own mother is thus his other parent, and lets an aunt read.
+    private func family() async throws -> (mother: Person, other: Person, aunt: Person, children: [UUID]) {
+        let children: [UUID] = mothers.prefix(2).map { $0.children[0].id }
+        var mother: Person = mothers[0]
+        var aunt: Person = school.mother(2)
+        mother.children = children.map { (id: $0, hasMessages: true, isOver: false) }
+        aunt.children = [mother.children[0]]
+        let rights: [Told<RightsChanged>] = [(mother, true), (aunt, false)].map { person, isLegal in
+            let grants: [Guardianship] = person.children.map {
+                Guardianship(childID: $0.id, topics: Topic.allCases, isPrimary: false, until: nil, isLegal: isLegal)
+            }
+            return Told(RightsChanged(personID: person.id, version: 2, roles: [], children: grants))
+        }
+        let readers: [UUID] = [mother.id, mothers[1].id, aunt.id]
+        try await school.database.transaction { tx in
+            try Directory.apply(rights, in: tx)
+            try tx.execute(
+                """
+                insert into contact (person_id, email, email_confirmed, language, version)
+                select id, id || '@example.org', true, 'ru', 1 from unnest(\(readers)::uuid[]) as id
+                """)
+        }
+        return (mother, mothers[1], aunt, children)
+    }
+
+    @Test("PO-3, PO-4: a named poll waits for each child, though read; the silent are reminded once; an answer changes")
+    func named() async throws {
+        try await school.story { browsers in
+            let people = try await family()
+            let teacher: Browser = try await browsers.of(school.person(.classTeacher))
+            let mother: Browser = try await browsers.of(people.mother)
+            let other: Browser = try await browsers.of(people.other)
+            let aunt: Browser = try await browsers.of(people.aunt)
+            let poll: UUID = try await make(by: teacher)
+            let first: String = ballot(poll, people.children[0])
+            #expect(try await subjects(to: people.aunt) == ["Школа 1: Куда поедем"])
+            #expect(try await mother.get(path(poll)).body.contains("кто что выбрал"))
+            #expect(try await waiting(mother).first?.hasPrefix("Маша, Маша · ответьте не позже") == true)
+            #expect(try await mother.get("/notifier/unread").body.contains("\"count\":1"))
+            // A letter needs some news that was not mailed by itself.
+            try await teacher.post(
+                "/notifier/announcements",
+                [
+                    ("headline", "Новость"), ("text", "Текст"), ("until", (school.today + 1).iso),
+                    ("people", "guardians"),
+                ])
+            try await school.database.execute("delete from letter where subject like '%Новость'")
+            for rhythm in ["daily", "weekly"] {
+                let letter: String = "/notifier/letters/next?rhythm=\(rhythm)"
+                #expect(try await mother.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
+                #expect(try await !aunt.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
+            }
+            // Whoever was only let in reads it, and neither she nor a pupil nor another family answers.
+            #expect(try await waiting(aunt) == [])
+            #expect(try await !aunt.get(path(poll)).body.contains("name=\"option\""))
+            for stranger in [aunt, other, try await browsers.of(school.pupil(0)), teacher] {
+                #expect(try await stranger.post(first, [("option", "0")]).status.kind == .clientError)
+            }
+            let unasked: Browser = try await browsers.of(school.mother(1))
+            #expect(try await unasked.post(ballot(poll, school.pupil(1).id), [("option", "0")]).status == .notFound)
+            for wrong in [[], ["3"], ["0", "1"], ["да"]] as [[String]] {
+                let form: [(String, String)] = wrong.map { ("option", $0) }
+                #expect(try await mother.post(first, form).status == .unprocessableContent)
+            }
+
+            try await other.post(ballot(poll, people.children[1]), [("option", "1")])
+            for _ in 1...2 { try await teacher.post(path(poll) + "/reminder") }
+            let reminder: String = "Школа 1: Ждём вашего ответа: Куда поедем"
+            #expect(try await subjects(to: people.mother) == [reminder])
+            #expect(try await number("reminders from question") == [1])
+            #expect(try await !(subjects(to: people.other) + subjects(to: people.aunt)).contains(reminder))
+            #expect(try await waiting(mother).first?.hasPrefix("Маша · ") == true)
+            for option in ["0", "0", "1"] { try await mother.post(first, [("option", option)]) }
+            #expect(try await waiting(mother) == [])
+            #expect(try await subjects(to: people.mother) == [], "a reminder that has not gone is withdrawn")
+            #expect(try await counts(poll, teacher) == [0, 2, 0])
+            #expect(try await counts(poll, mother) == [])
+            #expect(try await teacher.json(path(poll))["silentTitle"] as? String == "Не ответили: 1")
+
+            #expect(try await mother.post(path(poll) + "/closing").status.kind == .clientError)
+            try await teacher.post(path(poll) + "/closing")
+            #expect(try await mother.post(first, [("option", "2")]).status == .unprocessableContent)
+            #expect(try await counts(poll, mother) == [0, 2, 0])
+            #expect(try await !mother.get(path(poll)).body.contains(school.pupil(0).name.surname))
+            #expect(try await waiting(browsers.of(mothers[2])) == [])
+        }
+    }
+
+    @Test("PO-3: a change asks again, a cancellation is told once, and quiet hours hold the letters") func changes()
+        async throws
+    {
+        try await school.story { browsers in
+            let people = try await family()
+            let other: Browser = try await browsers.of(people.other)
+            let poll: UUID = try await make(by: browsers.of(school.person(.classTeacher)))
+            try await other.post(ballot(poll, people.children[1]), [("option", "1")])
+            let asking = AskFamilies(copies: SendCopies(pages: try await school.parts().pages, publicAddress: ""))
+            let night: Date = SchoolZone.moscow.start(of: school.today + 1) + 3600
+            try await school.database.transaction {
+                try asking.askAgain(poll, until: night + 86_400, at: night, in: $0)
+            }
+            #expect(try await waiting(other).first?.hasPrefix("условия изменились") == true)
+            #expect(try await subjects(to: people.other) == ["Школа 1: Изменения: Куда поедем"])
+            let early: [UUID] = try await school.database.rows(
+                "select id from letter where state = 'waiting' and try_after < \(night + 3600)", as: UUID.self)
+            #expect(early == [])
+            for _ in 1...2 { try await school.database.transaction { try asking.cancel(poll, at: night, in: $0) } }
+            #expect(try await subjects(to: people.other) == ["Школа 1: Отменено: Куда поедем"])
+            #expect(try await waiting(other) == [])
+            #expect(try await other.get("/notifier/home").body.contains("Отменено: Куда поедем"))
+        }
+    }
+
+    @Test(
+        "PO-4: a poll needs a question and from two to ten different answers",
+        arguments: [
+            "", "Да", "Да\nда", "1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11", "Да\n" + String(repeating: "я", count: 121),
+        ])
+    func refused(options: String) async throws {
+        try await school.story { browsers in
+            let form: [(String, String)] = [
+                ("headline", "Куда"), ("options", options), ("until", (school.today + 1).iso),
+            ]
+            let sent = try await browsers.of(school.person(.classTeacher)).post("/notifier/polls", form)
+            #expect(sent.status == .unprocessableContent && sent.body.contains("value=\"Куда\""))
+        }
+    }
+
+    @Test(
+        "PO-4: an anonymous poll that ends with four answers shows no totals, and keeps neither them nor who answered")
+    func tooFew() async throws {
+        try await school.story { browsers in
+            let head: Browser = try await browsers.of(school.person(.director))
+            let poll: UUID = try await make(by: head, [("anonymous", "yes")])
+            for mother in mothers.prefix(4) {
+                try await browsers.of(mother).post(ballot(poll, mother.children[0].id), [("option", "0")])
+            }
+            try await school.database.execute("update question set closes_at = now() - interval '1 minute'")
+            #expect(try await counts(poll, head) == [])
+            _ = try await SweepPolls(database: school.database, logger: Logger(label: "test")).round()
+            #expect(try await head.get(path(poll)).body.contains("меньше пяти"))
+            #expect(try await number("cardinality(totals) from poll") == [0])
+            #expect(try await number("count(*) from question_answered") == [0])
+        }
+    }
+
+    // MARK: - No link
+
+    private final class Log: Sendable {
+        let lines: Mutex<[String]> = Mutex([])
+    }
+
+    /// Every row of the schema but the poll's own, in the order in which it is stored.
+    private func schema() async throws -> [String] {
+        try await school.database.rows(
+            """
+            select table_name || ' ' || query_to_xml(format('select * from %I', table_name), false, true, '')::text
+            from information_schema.tables
+            where table_schema = current_schema() and table_type = 'BASE TABLE' and table_name <> 'poll' order by 1
+            """, as: String.self)
+    }
+
+    @Test("PO-4: when two mothers swap their anonymous answers, no table, log line, address or file is different")
+    func noLink() async throws {
+        try await school.open()
+        let parts: Parts = try await school.parts()
+        let log: Log = Log()
+        let logger: Logger = Logger(label: "web") { label in
+            LineLogHandler(label: label, service: "notifier", level: .trace, format: .readable) { line in
+                log.lines.withLock { $0.append(line) }
+            }
+        }
+        let router = Router()
+        let now: Date = Date()
+        WebHost(
+            pages: parts.pages, database: school.database, publicAddress: parts.publicAddress, logger: logger,
+            clock: { now }
+        ).register(NotifierService.routes(parts), on: router)
+        let keys = await JWTKeyCollection().add(ecdsa: school.key, kid: JWKIdentifier(string: school.keyID.text))
+        try await Application(router: router).test(.router) { client in
+            let browsers: Browsers = Browsers(school: school, client: client, keys: keys)
+            let head: Browser = try await browsers.of(school.person(.director))
+            let poll: UUID = try await make(by: head, [("anonymous", "yes"), ("several", "yes")])
+            let form: String = try await browsers.of(mothers[0]).get(path(poll)).body
+            #expect(form.contains("не меньше пяти") && !form.contains("name=\"once\""))
+            var traces: [[String]] = []
+            for choices in [[["0"], ["1", "2"], ["0"], ["2"], ["0"]], [["1", "2"], ["0"], ["0"], ["0"], ["2"]]] {
+                try await school.database.execute("delete from question_answered")
+                try await school.database.execute("update poll set answers = 0, totals = '{0,0,0}'")
+                var trace: [String] = []
+                for (mother, chosen) in zip(mothers, choices) {
+                    let browser: Browser = try await browsers.of(mother)
+                    let child: UUID = mother.children[0].id
+                    let address: String = ballot(poll, child)
+                    let sent: [(String, String)] = chosen.map { ("option", $0) }
+                    // A refused page is stored for a while.
+                    let refused = try await browser.post(address, sent + [("option", "7")])
+                    #expect(refused.status == .unprocessableContent && !refused.body.contains(" checked"))
+                    async let one = browser.post(address, sent).location
+                    async let two = browser.post(address, sent).location
+                    trace += try await [one, two].sorted()
+                    let page: String = try await browser.get(path(poll)).body
+                    trace.append(String(try #require(page.firstMatch(of: /(?s)<main.*<\/main>/)).output))
+                }
+                trace += try await schema()
+                let own: [String] = try await school.database.rows("select poll::text from poll", as: String.self)
+                traces.append(trace + own)
+            }
+            #expect(traces[0] == traces[1])
+            let file = try await browsers.of(mothers[0]).get(
+                "/notifier/children/\(mothers[0].children[0].id.text)/kept")
+            #expect(file.status == .ok && !file.body.contains(/Планетарий|Зоопарк|Театр|chosen|totals/))
+            let lines: [String] = log.lines.withLock { $0 }
+            #expect(!lines.joined().contains(/option|totals/))
+            #expect(try await counts(poll, head) == [], "five answers, but it is open")
+            try await head.post(path(poll) + "/closing")
+            #expect(try await counts(poll, head) == [3, 1, 2])
+            #expect(try await number("count(*) from question_answered") == [0])
+        }
+    }
+}

@@ -1,0 +1,231 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+@testable import Web
+
+@Suite("Trips", .database(NotifierService.migrations)) struct TripTests {
+    private static let price: Money = Money(roubles: 450)
+
+    @Test("PO-1, PO-2: of 28, 22 agree, 2 refuse and 4 are silent: 22 × 450 = 9,900 roubles") func example()
+        async throws
+    {
+        try await TalkingSchool(seed: 6400).story { browsers in
+            let trip = try await TripClass(browsers)
+            // They join the class after the trip was made.
+            let pupils: [UUID] = (0..<25).map { _ in UUID() }
+            for pupil in pupils { try await trip.place(pupil, inClass: 0) }
+            for (index, pupil) in pupils.prefix(23).enumerated() { try await trip.adult(of: pupil).say(index < 21) }
+            for _ in 1...2 { #expect(try await trip.paper("yes", for: pupils[23]) == .seeOther) }
+            #expect(try await trip.paper("yes", for: trip.school.pupil(1).id) == .unprocessableContent)
+            #expect(try await trip.counts() == [22, 2, 4])
+            let places: [TripPlaceChanged] = try await trip.published()
+            let owed: Money = places.map(\.owed).total
+            #expect(places.count == 22 && owed == Money(roubles: 9_900))
+            let first: TripPlaceChanged = try #require(places.first)
+            #expect(
+                first.from == trip.school.today + 10 && first.until == first.from && first.cancelsMeals && !first.ended)
+            #expect(first.leaderID == trip.school.person(.classTeacher).id && places.last?.answeredBy == first.leaderID)
+            let paid = TripPaymentChanged(
+                placeID: first.placeID, version: 1, personID: first.personID, paid: Self.price, unpaid: .zero,
+                at: Date())
+            try await trip.school.database.transaction { try TripPayment.remember(Received(paid), in: $0) }
+            let page: String = try await trip.teacher.get(trip.address).body.replacing("\u{a0}", with: " ")
+            for words in ["22 × 450 ₽ = 9", "оплачено 450 ₽", "+7 916 000-11-22", "на бумаге"] {
+                #expect(page.contains(words), "\(words)")
+            }
+            for file in ["consents.pdf", "list.pdf"] {
+                let cookie: String = "\(SessionToken.cookie)=\(trip.teacher.token)"
+                let answer = try await browsers.client.execute(
+                    uri: "\(trip.address)/\(file)", method: .get, headers: [.cookie: cookie])
+                #expect(answer.status == .ok && answer.headers[.contentType] == "application/pdf")
+            }
+            #expect(try await trip.teacher.post("\(trip.address)/reminder").location.hasSuffix("done=reminded"))
+            let again: [TripPlaceChanged] = try await trip.school.database.read {
+                try TripPlaces.page(after: nil, limit: 100, in: $0)
+            }
+            let sent: [UUID] = places.map(\.placeID).sorted()
+            #expect(again.map(\.placeID).sorted() == sent)
+        }
+    }
+
+    @Test("PO-3, AC-06, ID-11: who reads, who answers, and what is said before a press") func family() async throws {
+        try await TalkingSchool(seed: 6401).story { browsers in
+            let trip = try await TripClass(browsers)
+            let child: UUID = trip.school.pupil(0).id
+            let mother = try await trip.adult(of: child)
+            let father = try await trip.adult(of: child)
+            let aunt = try await trip.adult(of: child, [.messages], isLegal: false)
+            let pupil: Browser = try await browsers.of(trip.school.pupil(0))
+            _ = try await mother.browser.get("/notifier/unread")
+            let log = StatementLog()
+            let asked: String = try await log.noting { try await mother.browser.get(trip.address).body }
+            #expect(asked.contains("Даю согласие") && asked.contains("450\u{a0}₽") && log.statements.count <= 15)
+            #expect(try await aunt.say(true) == .notFound)
+            #expect(try await trip.published().isEmpty)
+            async let yes = mother.say(true)
+            async let no = father.say(false)
+            #expect(try await [yes, no] == [.seeOther, .seeOther])
+            #expect(try await trip.places()[child]?.ended != false)
+            #expect(try await mother.browser.get(trip.address).body.contains("Второй родитель"))
+            try await father.say(true)
+            for reader in [aunt.browser, pupil] {
+                let page: String = try await reader.get(trip.address).body
+                #expect(page.contains("Согласие дано") && !page.contains("₽") && !page.contains("name=\"answer\""))
+                #expect(try await !reader.get("/notifier/announcements/\(trip.id.text)").body.contains("₽"))
+            }
+            #expect(try await browsers.of(trip.school.mother(1)).get(trip.address).status == .notFound)
+            // The page that promised a return is not taken at its word after the deadline.
+            try await trip.passDeadline()
+            #expect(try await mother.say(false) == .unprocessableContent)
+            #expect(try await mother.browser.get(trip.address).body.contains("name=\"warned\""))
+            try await mother.say(false, isWarned: true)
+            let late: TripPlaceChanged = try #require(try await trip.places()[child])
+            #expect(late.ended && late.owed == Self.price && late.answeredBy == mother.id)
+            // Withdrawing the announcement cancels the trip.
+            try await trip.teacher.post("/notifier/announcements/\(trip.id.text)/end")
+            #expect(try await trip.places()[child]?.owed == .zero)
+        }
+    }
+
+    @Test("A head's trip for two classes; wrong days are named; what happens later reaches the places")
+    func lateFacts() async throws {
+        try await TalkingSchool(seed: 6402).story { browsers in
+            let trip = try await TripClass(browsers)
+            let school: TalkingSchool = trip.school
+            let head: Browser = try await browsers.of(school.person(.director))
+            let both: [(String, String)] = school.classes.prefix(2).map { ("class", $0.id.text) }
+            #expect(try await head.post("/notifier/trips", TripClass.form()).body.contains("Выберите классы"))
+            let wrongs: [(field: String, value: String, words: String)] = [
+                ("from", (school.today - 1).iso, "уже прошли"), ("returns", "8:00", "позже начала"),
+                ("deadline", (school.today + 11).iso, "не позже дня"), ("until", school.today.iso, "30 дней"),
+            ]
+            for (field, value, words) in wrongs {
+                #expect(
+                    try await head.post("/notifier/trips", both + TripClass.form([field: value])).body.contains(words))
+            }
+            let wide = String(
+                try await head.post("/notifier/trips", both + TripClass.form()).location.prefix { $0 != "?" })
+            for (reader, pupils) in [(head, 6), (trip.teacher, 3)] {
+                #expect((try await reader.json(wide)["answers"] as? [String: Any])?["total"] as? Int == pupils)
+            }
+            #expect(try await trip.teacher.post("\(wide)/end").status == .notFound)
+
+            let pupils: [UUID] = (0..<3).map { _ in UUID() }
+            for pupil in pupils { try await trip.place(pupil, inClass: 0) }
+            let mother = try await trip.adult(of: pupils[0])
+            let father = try await trip.adult(of: pupils[0])
+            try await mother.say(true)
+            try await father.say(false)
+            for pupil in pupils.dropFirst() { try await trip.adult(of: pupil).say(true) }
+            // His no lapses with his rights, and she is asked anew instead of being charged.
+            try await trip.grant(father.id, pupils[0], [], version: 2)
+            #expect(try await trip.follow() == 1)
+            #expect(try await trip.counts() == [2, 0, 4])
+            try await mother.say(true)
+            #expect(try await trip.places()[pupils[0]]?.ended == false)
+            let outbox: Outbox = try await school.parts().outbox
+            try await school.database.transaction { try WhatIsKept.forget(pupils[1], in: $0, outbox) }
+            let erased: TripPlaceChanged = try #require(try await trip.places()[pupils[1]])
+            #expect(erased.ended && erased.owed == .zero)
+            // A move after the start changes nothing.
+            try await trip.place(pupils[2], inClass: 1, version: 2)
+            #expect(try await trip.follow(at: Date() + 11 * 86_400) == 0)
+            // An older Notifier withdraws the announcement, and knows of no places.
+            try await school.database.transaction { try Announcement.withdraw(trip.id, at: Date(), in: $0) }
+            try await trip.follow()
+            let isOver: Bool = try await trip.places().values.allSatisfy { $0.ended && $0.owed == .zero }
+            #expect(isOver)
+        }
+    }
+
+    /// One child, by the rules as parents would state them.
+    private struct Model {
+        /// By parent; 2 is the paper.
+        var said: [Int: Bool] = [:]
+        var isInClass: Bool = true
+        var isWithdrawnLate: Bool = false
+
+        var isAgreed: Bool { !said.isEmpty && !said.values.contains(false) }
+
+        mutating func hear(_ isYes: Bool, from voice: Int, isLate: Bool) {
+            let wasAgreed: Bool = isAgreed
+            said[voice] = isYes
+            isWithdrawnLate = !isAgreed && (isWithdrawnLate || wasAgreed && isLate)
+        }
+    }
+
+    @Test("PO-3: answers, papers, new prices, deadlines and moves leave the places that a model says", arguments: 1...2)
+    func seeded(_ seed: Int) async throws {
+        try await TalkingSchool(seed: 6410 + seed).story { browsers in
+            var dice = SeededGenerator(seed: seed)
+            let trip = try await TripClass(browsers)
+            let pupils: [UUID] = [dice.uuid(), dice.uuid()]
+            var parents: [[TripClass.Adult]] = []
+            for pupil in pupils {
+                try await trip.place(pupil, inClass: 0)
+                parents.append([try await trip.adult(of: pupil), try await trip.adult(of: pupil)])
+            }
+            var models: [Model] = [Model(), Model()]
+            var terms: Int = 1
+            var roubles: Int64 = 450
+            var isLate: Bool = false
+            for step in 1...70 {
+                let child: Int = dice.below(2)
+                let isYes: Bool = dice.chance(70)
+                switch dice.below(20) {
+                case 0..<12:
+                    let voice: Int = dice.below(2)
+                    let seen: Int = terms > 1 && dice.chance(15) ? terms - 1 : terms
+                    let status = try await parents[child][voice].say(isYes, terms: seen, isWarned: isLate)
+                    let mayAgree: Bool = seen == terms && (!isLate || models[child].said[voice] == true)
+                    let isTaken: Bool = models[child].isInClass && (!isYes || mayAgree)
+                    #expect((status == .seeOther) == isTaken, "step \(step)")
+                    if isTaken { models[child].hear(isYes, from: voice, isLate: isLate) }
+                case 12..<14:
+                    try await trip.paper(isYes ? "yes" : "no", for: pupils[child], terms: terms)
+                    if models[child].isInClass { models[child].hear(isYes, from: 2, isLate: isLate) }
+                case 14..<16:
+                    if !isLate { try await trip.passDeadline() }
+                    isLate = true
+                case 16..<18:
+                    // Both changes give the usual deadline again; only the new price asks again.
+                    let isDearer: Bool = dice.chance(50)
+                    roubles += isDearer ? 50 : 0
+                    terms += isDearer ? 1 : 0
+                    isLate = false
+                    try await trip.teacher.post(
+                        trip.address, TripClass.form(["price": "\(roubles)", "headline": "№ \(step)"]))
+                    models = models.map { Model(said: isDearer ? [:] : $0.said, isInClass: $0.isInClass) }
+                default:
+                    models[child].isInClass = isYes
+                    try await trip.place(pupils[child], inClass: isYes ? 0 : 1, version: Int64(step) + 1)
+                    try await trip.follow()
+                }
+                let places: [UUID: TripPlaceChanged] = try await trip.places()
+                for (pupil, model) in zip(pupils, models) {
+                    let owes: Bool = model.isInClass && (model.isAgreed || model.isWithdrawnLate)
+                    #expect((places[pupil]?.ended == false) == (model.isInClass && model.isAgreed), "step \(step)")
+                    #expect((places[pupil]?.owed ?? .zero) == Money(roubles: owes ? roubles : 0), "step \(step)")
+                }
+            }
+            try await trip.teacher.post("\(trip.address)/end")
+            let all: [TripPlaceChanged] = try await trip.published()
+            for pupil in pupils {
+                let own: [TripPlaceChanged] = all.filter { $0.personID == pupil }
+                let counted: [Int64] = own.indices.map { Int64($0) + 1 }
+                #expect(own.map(\.version) == counted && own.first?.ended != true)
+                #expect(own.last?.ended != false && (own.last?.owed ?? .zero) == .zero)
+            }
+        }
+    }
+}
