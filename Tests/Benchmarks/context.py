@@ -9,7 +9,7 @@ import sys
 import urllib.parse
 import urllib.request
 from base64 import b64encode
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Callable
 
@@ -32,6 +32,8 @@ class Context:
     management: str
     """The address of the broker's management interface, with user and password."""
     rounds: int
+    names: tuple[str, ...]
+    """The benchmarks of this run."""
 
     DATABASE = "benchmarks"
 
@@ -39,6 +41,12 @@ class Context:
     def conninfo(self) -> str:
         """The database of the benchmarks."""
         return f"{self.server} dbname={self.DATABASE}"
+
+    @property
+    def earlier(self) -> Context | None:
+        """The same with the programs in `ZVONOK_BENCH_BEFORE`, if that is set."""
+        folder = os.environ.get("ZVONOK_BENCH_BEFORE")
+        return replace(self, bin=Path(folder)) if folder else None
 
     @property
     def machine(self) -> str:

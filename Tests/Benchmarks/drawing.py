@@ -6,30 +6,33 @@ upgraded, and measured again.
 
 from __future__ import annotations
 
-import dataclasses
-import html
-import os
-import re
+import contextlib
+import json
 import statistics
 import subprocess
-import sys
+import time
 import urllib.parse
+from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
 from context import Context
-from system import ROOT, System
+from earlier_system import COMMIT, Comparison
+from system import ROOT, SERVICES, System
 from table import Row
 
-RATE, SECONDS, WARMING = 10, 6, 20
+RATE, SECONDS, WARMING = 10, 6, 30
+#: How often a browser loads home in one round.
+LOADS = 10
+#: The part of the earlier version's time that a page of Journal may take.
+GOAL = 0.65
+HOME = "home in a browser"
 
 
 class Page(NamedTuple):
     name: str
     who: str
     address: str
-    #: Milliseconds of processor time that it may take.
-    goal: float
 
 
 class Time(NamedTuple):
@@ -40,79 +43,115 @@ class Time(NamedTuple):
 
 
 PAGES = [
-    Page("a child's marks", "guardian", "/journal/children/{child}/results", 51 / 4),
-    Page("home with its fragments", "guardian-of-one", "/notifier/home", 84 / 4),
-    Page("a diary", "guardian", "/journal/children/{child}/diary", 15 / 2),
-    Page("a gradebook", "deputyHead", "/journal/classes/{class}/register?subject={subject}", 23 / 2),
+    Page("a diary", "guardian", "/journal/children/{child}/diary"),
+    Page("a gradebook", "deputyHead", "/journal/classes/{class}/gradebook?subject={subject}"),
+    Page("a register", "deputyHead", "/journal/classes/{class}/register?subject={subject}"),
+    Page("a report card", "guardian", "/journal/children/{child}/results"),
+    Page("a class report", "deputyHead", "/journal/classes/{class}/report?part=1"),
 ]
 
 
 def used(pids: list[int]) -> dict[int, float]:
-    """The processor time of each process so far, in milliseconds, from its threads' accounts with the scheduler."""
-    return {pid: sum(int(file.read_text().split()[0]) for file in Path(f"/proc/{pid}/task").glob("*/schedstat")) / 1e6 for pid in pids}
-
-
-def addresses_of(system: System, page: Page) -> list[str]:
-    """The page, and the fragments that its script asks for."""
-    demo = system.demo
-    child, school_class, subject = demo.ask(
-        "select p.id, p.class_id, (select mode() within group (order by subject) from journal.lesson where class_id = p.class_id)"
-        f" from journal.directory_pupil p where p.roster_number = '{demo.facts['family'][0]}'")[0]
-    address = page.address.format_map({"child": child, "class": school_class, "subject": urllib.parse.quote(subject)})
-    _, text = demo.request(demo.signed_in(page.who), address, headers={"Accept": "text/html"})
-    return [address, *map(html.unescape, re.findall(r'data-fragment="([^"]+)"', text))]
-
-
-def time_of(system: System, who: str, address: str) -> Time:
-    """Somebody opens one address again and again, slower than the machine could answer."""
-    service = address.split("/")[1]
-    # A token holds for minutes, and a page with an old one is a way through Identity.
-    request = (address, system.cookies(system.demo.signed_in(who)), None)
-
-    def processes() -> list[dict[int, float]]:
-        sessions = system.demo.ask(f"select pid from pg_stat_activity where usename = '{service}'")
-        return [used([system.pid(service)]), used([int(line[0]) for line in sessions])]
-
-    system.visit(RATE, 1, lambda _: request, warm=WARMING)
-    before = processes()
-    visits = system.visit(RATE, SECONDS, lambda _: request, warm=0)
-    after = processes()
-    if wrong := [visit for visit in visits if visit.status != 200]:
-        raise RuntimeError(f"{len(wrong)} pages of {address} failed, the first: {wrong[0]}")
-    return Time(*(sum(spent - was.get(pid, 0) for pid, spent in now.items()) / len(visits) for was, now in zip(before, after, strict=True)))
-
-
-def times(system: System, rounds: int) -> list[Time]:
-    """Of each page, the sum of the medians of its addresses."""
-    system.quiet()
-    system.demo.ask("vacuum analyze")
-    found = []
-    for page in PAGES:
-        runs = [[time_of(system, page.who, address) for _ in range(rounds)] for address in addresses_of(system, page)]
-        found.append(Time(*(sum(statistics.median(time[part] for time in own) for own in runs) for part in (0, 1))))
+    """The processor time so far of each process that still runs, in milliseconds, with its threads that have ended."""
+    found = {}
+    for pid in pids:
+        with contextlib.suppress(OSError):
+            # The number that clock_getcpuclockid(3) gives.
+            found[pid] = time.clock_gettime_ns(~pid << 3 | 2) / 1e6
     return found
 
 
-def upgrade(system: System, programs: Path) -> None:
-    subprocess.run([ROOT / "deploy" / "down"], env=system.environment, check=True, stdout=sys.stderr)
-    system.bin, system.environment["ZVONOK_BIN"] = programs, str(programs)
-    subprocess.run([ROOT / "deploy" / "up", "--detach"], env=system.environment, check=True, stdout=sys.stderr)
-    system.demo = type(system.demo)()
+def spent(system: System, services: list[str], work: Callable[[], object]) -> Time:
+    """What some services and their sessions use while the work lasts."""
+    def processes() -> list[dict[int, float]]:
+        sessions = system.demo.ask(f"select pid from pg_stat_activity where usename = any('{{{','.join(services)}}}')")
+        return [used([system.pid(name) for name in services]), used([int(line[0]) for line in sessions])]
+
+    before = processes()
+    work()
+    after = zip(before, processes(), strict=True)
+    return Time(*(sum(total - was.get(pid, 0) for pid, total in now.items()) for was, now in after))
+
+
+def address_of(system: System, page: Page) -> str:
+    child, school_class, subject = system.demo.ask(
+        "select p.id, p.class_id,"
+        " (select mode() within group (order by subject) from journal.lesson where class_id = p.class_id)"
+        f" from journal.directory_pupil p where p.roster_number = '{system.demo.facts['family'][0]}'")[0]
+    return page.address.format_map({"child": child, "class": school_class, "subject": urllib.parse.quote(subject)})
+
+
+def times_of(system: System, page: Page, rounds: int) -> list[Time]:
+    """Somebody opens one address again and again, slower than the machine could answer."""
+    # A token holds for minutes, and a page with an old one is a way through Identity.
+    request = (address_of(system, page), system.cookies(system.demo.signed_in(page.who)), None)
+
+    def visit(seconds: int, warm: int) -> None:
+        visits = system.visit(RATE, seconds, lambda _: request, warm=warm)
+        if wrong := [one for one in visits if one.status != 200]:
+            raise RuntimeError(f"{len(wrong)} pages of {request[0]} failed, the first: {wrong[0]}")
+
+    visit(1, WARMING)
+    runs = [spent(system, ["journal"], lambda: visit(SECONDS, 0)) for _ in range(rounds)]
+    return [Time(*(part / (RATE * SECONDS) for part in run)) for run in runs]
+
+
+def times_of_home(system: System, rounds: int) -> tuple[list[Time], int]:
+    """What all services use for one load, less what they use at rest in as long a time; and the requests of a load."""
+    command = [ROOT / ".run-tools" / "tests" / "bin" / "python", Path(__file__).with_name("loading.py")]
+    found, requests = [], []
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as browser:
+        order = {"address": system.demo.facts["address"] + "/notifier/home"}
+
+        def load(count: int) -> None:
+            assert browser.stdin and browser.stdout
+            print(json.dumps(order | {"times": count}), file=browser.stdin, flush=True)
+            requests.append(int(browser.stdout.readline()))
+
+        for _ in range(rounds):
+            order["cookies"] = system.cookies(system.demo.signed_in("guardian"))
+            load(6)
+            began = time.monotonic()
+            busy = spent(system, SERVICES, lambda: load(LOADS))
+            idle = spent(system, SERVICES, lambda: time.sleep(time.monotonic() - began))  # noqa: B023
+            found.append(Time(*((whole - rest) / LOADS for whole, rest in zip(busy, idle, strict=True))))
+    return found, requests[-1]
+
+
+def settle(system: System) -> None:
+    """Waits for the messages and rounds that follow a load or an upgrade, five minutes at most for the rounds."""
+    system.quiet()
+    for _ in range(60):
+        if sum(spent(system, SERVICES, lambda: time.sleep(5))) < 400:
+            break
+    system.demo.ask("vacuum analyze")
+
+
+def times(system: System, rounds: int) -> tuple[dict[str, Time], int]:
+    """The medians by the page's name, and the requests of home."""
+    settle(system)
+    runs = {page.name: times_of(system, page, rounds) for page in PAGES}
+    runs[HOME], requests = times_of_home(system, rounds)
+    return {name: Time(*map(statistics.median, zip(*own, strict=True))) for name, own in runs.items()}, requests
+
+
+COMPARISON = Comparison("drawing", times)
 
 
 def drawing(context: Context) -> list[Row]:
-    """The four pages that are opened most."""
-    before: list[Time | None] = [None] * len(PAGES)
-    if earlier := os.environ.get("ZVONOK_BENCH_BEFORE"):
-        System.stop()
-        system = System.running(dataclasses.replace(context, bin=Path(earlier)))
-        before = list(times(system, context.rounds))
-        upgrade(system, context.bin)
+    """The pages that are opened most."""
+    subprocess.run([ROOT / "deploy" / "install", "tests"], check=True)
+    earlier, (after, requests) = COMPARISON.before_and_after(context)
+    before, earlier_requests = earlier or ({}, 0)
     rows = []
-    for page, was, time in zip(PAGES, before, times(System.running(context), context.rounds), strict=True):
-        note = f"{time.database:.1f} ms of it the database" + (f", before {was.database:.1f}" if was else "")
-        rows.append(Row(f"{page.name}, processor time", "ms", sum(time), f"under {page.goal:.3g} ms", sum(time) < page.goal,
-                        "before", sum(was) if was else None, note))
+    for name, now in after.items():
+        was = before.get(name)
+        note = f"{now.database:.1f} ms of it the database" + (f", before {was.database:.1f}" if was else "")
+        if name == HOME:
+            note += f"; {requests} requests" + (f", before {earlier_requests}" if was else "")
+        met = sum(now) <= GOAL * sum(was) if was and name != HOME else None
+        goal = "" if met is None else f"at most {GOAL} times"
+        rows.append(Row(f"{name}, processor time", "ms", sum(now), goal, met, COMMIT, sum(was) if was else None, note))
     return rows
 
 

@@ -28,7 +28,9 @@ from stack.servers import wait_until  # isort: skip
 
 #: Of 30 pupils each. Fewer make a quick trial of the benchmark itself, whose figures mean nothing.
 CLASSES = int(os.environ.get("ZVONOK_BENCH_CLASSES", "40"))
-RATE, SECONDS, WARM, GOAL, REPORT_GOAL = CLASSES * 5 // 2, 15, CLASSES * 4, 60, 1000
+RATE, SECONDS, WARM = CLASSES * 5 // 2, 15, CLASSES * 4
+#: How many times as long as psql's plain average the slowest report may take.
+REPORT_GOALS = {"a quarter": 1.5, "a year": 2.5}
 #: Pages a second that leave the cores room: where the full rate queues up, this shows what a page itself takes.
 CALM_RATE = CLASSES
 #: With their lessons in a week of thirty; the class is divided for the last.
@@ -91,7 +93,7 @@ def _pages(system: System, school: School, rounds: int, rate: int) -> Row:
     marks = system.number("select count(*) from journal.mark")
     middles = ", ".join(f"{page} {percentile(own, 0.5):.1f}" for page, own in by_page.items())
     return Row(
-        f"diary, gradebook, report card and class report, {rate} a second, p99", "ms", late, f"under {GOAL} ms", late < GOAL,
+        f"diary, gradebook, report card and class report, {rate} a second, p99", "ms", late, "", None,
         "do-nothing page", limit,
         f"{CLASSES * 30:,} pupils, {marks:,} marks, for {SECONDS} s over HTTPS; p50 in ms: {middles}")
 
@@ -131,8 +133,9 @@ def _reports(system: System, school: School, rounds: int) -> list[Row]:
         slowest = max(times.values())
         limit = statistics.median(_reading(system, first, last) for _ in range(rounds))
         rows.append(Row(
-            f"the school's slowest report of {name}", "ms", slowest, f"under {REPORT_GOAL:,} ms", slowest < REPORT_GOAL,
-            "psql, averages of its marks", limit, ", ".join(f"{kind} {wait:,.0f}" for kind, wait in times.items())))
+            f"the school's slowest report of {name}", "ms", slowest, f"at most {REPORT_GOALS[name]:g} times",
+            slowest <= REPORT_GOALS[name] * limit, "psql, averages of its marks", limit,
+            ", ".join(f"{kind} {wait:,.0f}" for kind, wait in times.items())))
     return rows
 
 
@@ -201,9 +204,21 @@ def prepare(system: System) -> School:
         _, school_class, grade = children[0]
         classes.append(SchoolClass(school_class, int(grade), login(f"K{place}"), login(f"R{place}"), [line[0] for line in children]))
     head = login("Z0")
+    _wait_for_sums(system)
     system.quiet()
     quarter = [one for one in quarters if one.number % 2 == 0 and one.ends < datetime.date.today()][-1]
     return School(system.ask("select school_id from journal.term"), classes, head, password, quarter)
+
+
+def _wait_for_sums(system: System) -> None:
+    """Journal adds up the loaded marks in the background; version 0.6.0 keeps no sums."""
+    def is_done() -> bool:
+        time.sleep(1)
+        return system.number("select count(*) from journal.stale_mark_sum") == 0
+
+    if system.ask("select to_regclass('journal.stale_mark_sum')"):
+        wait_until("Journal has summed the marks", 300, is_done)
+        system.ask("vacuum analyze journal.mark_sum, journal.stale_mark_sum")
 
 
 def _quarters(today: datetime.date) -> list[Quarter]:

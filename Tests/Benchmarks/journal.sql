@@ -2,7 +2,7 @@
 -- the last 170 school days for 1,200 pupils, with the results of the periods that are over.
 set search_path = journal;
 set work_mem = '128MB';
--- No triggers and no checks of references: the columns that they fill are given here.
+-- No checks of references, and no triggers but those of the sums of marks: the columns that they fill are given here.
 set session_replication_role = replica;
 select setseed(0.41);
 

@@ -23,7 +23,8 @@ from context import Context
 
 HERE = Path(__file__).parent
 #: The evening is last: it leaves a city of guardians, whom the others would have to look through.
-MODULES = ["drivers", "messaging", "system", "drawing", "ledger", "canteen", "evening", "city", "turnstiles", "navigator", "journal"]
+MODULES = ["drivers", "messaging", "system", "drawing", "till", "ledger", "canteen", "evening", "city", "turnstiles", "passages",
+           "navigator", "journal"]
 SERVICES = ["Identity", "Ledger", "Canteen", "Access", "Journal", "Notifier"]
 
 
@@ -65,7 +66,8 @@ def main():
         return
 
     context = Context(
-        arguments.bin, arguments.raw, arguments.ports, arguments.conninfo, arguments.amqp, arguments.management, arguments.rounds)
+        arguments.bin, arguments.raw, arguments.ports, arguments.conninfo, arguments.amqp, arguments.management, arguments.rounds,
+        tuple(wanted))
     rows: list[table.Row] = []
     broken: list[str] = []
     for name, (_, run) in wanted.items():

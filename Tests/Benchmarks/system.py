@@ -57,13 +57,19 @@ class System:
         os.environ["ZVONOK_DEMO"] = self.environment["ZVONOK_DEMO"]
         subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=self.environment, stdout=subprocess.DEVNULL)
         subprocess.run([ROOT / "deploy" / "up", "--detach", "--whole-past"], env=self.environment, check=True, stdout=sys.stderr)
-        from school import Demo, rows, LISTS
+        from school import Demo
 
         self.demo = Demo()
         self.raw = context.raw
         self.bin = context.bin
         #: The first of fifteen ports that the system leaves free.
         self.spare_port = context.ports + 185
+        self.ready_buyers()
+
+    def ready_buyers(self) -> None:
+        """Finds the pupils and their cards, and gives them money."""
+        from school import LISTS, rows
+
         cards = {line["person_number"]: line["number"] for line in rows(LISTS / "cards.csv")}
         held = self.demo.ask("select distinct p.roster_number from access.directory_person p join access.card c on c.person_id = p.id"
                              " where p.is_pupil and c.status = 'active' and c.kind <> 'temporary' order by 1")
@@ -112,7 +118,7 @@ class System:
         return int((Path(self.demo.facts["folders"]["pids"]) / service).read_text().split()[0])
 
     @contextlib.contextmanager
-    def alone(self, service: str):
+    def alone(self, service: str, waits: bool = True):
         """The other services stand still: what they hear waits in their queues, and is worked off afterwards."""
         others = [self.pid(name) for name in SERVICES if name != service]
         for pid in others:
@@ -122,7 +128,8 @@ class System:
         finally:
             for pid in others:
                 os.kill(pid, signal.SIGCONT)
-            self.quiet()
+            if waits:
+                self.quiet()
 
     def shoot(self, exchange: str, lines: list[str], rate: int, content_type: str = "application/json") -> subprocess.Popen:
         """Publishes lines (key, message id, body) from a process of its own."""
@@ -170,170 +177,13 @@ def percentile(values: list[float], part: float) -> float:
     return ordered[min(len(ordered) - 1, int(len(ordered) * part))]
 
 
-# Passages
-
-
-def passages(context) -> list[Row]:
-    """Readings of two gates at 6,000 a second: raw, durable, understood, and told to everybody."""
-    system = System.running(context)
-    rate, count = 6_000, 90_000
-    sustained, behind, burst, heard = [], [], [], []
-    for round_ in range(context.rounds):
-        with system.alone("access"):
-            seconds, largest = _passages(system, round_ * 3, count, rate)
-            sustained.append(count / seconds)
-            behind.append(largest)
-            seconds, _ = _passages(system, round_ * 3 + 1, count, 0)
-            burst.append(count / seconds)
-        seconds, _ = _passages(system, round_ * 3 + 2, count, 0)
-        heard.append(count / seconds)
-        system.quiet()
-    kept = statistics.median(sustained)
-    return [
-        Row("passages at 6,000 a second", "/s", kept, "at least 6,000 a second", kept >= rate,
-            note=f"{count:,} readings over AMQP, to the last published event; never more than {int(statistics.median(behind)):,}"
-                 " behind the sender; who hears of them stands still meanwhile"),
-        Row("passages as fast as they come", "/s", statistics.median(burst), "", None,
-            note="the same as fast as the broker confirms, the sender on the same two cores"),
-        Row("passages as fast as they come, all services hearing", "/s", statistics.median(heard), "", None,
-            note="and every passage becomes a notice in the family's feed at the same time"),
-    ]
-
-
-def _passages(system: System, number: int, count: int, rate: int) -> tuple[float, int]:
-    """Gives the seconds from the first reading sent to the last event published, and how far the services were behind."""
-    demo, now = system.demo, datetime.datetime.now(datetime.timezone.utc)
-    boot = int(time.time())
-    keys = [demo.facts["devices"][name]["routingKey"] for name in ("gate-1", "gate-2")]
-    people = len(system.cards)
-    start = now - datetime.timedelta(days=2 + number)
-    lines = []
-    for index in range(count):
-        turn, person = divmod(index, people)
-        at = start + datetime.timedelta(seconds=90 * turn + person % 60)
-        body = {"boot": boot, "sentAt": now.isoformat(timespec="milliseconds"), "readings": [
-            {"seq": index, "at": at.isoformat(timespec="seconds"), "card": system.cards[person], "direction": "out" if turn % 2 else "in"}]}
-        lines.append(f"{keys[index % 2]}\t-\t{json.dumps(body)}")
-    before = system.number("select max(id) from access.raw_reading")
-    passages = system.number("select count(*) from access.passage")
-    sender, largest, ended = system.shoot("school.edge", lines, rate), 0, None
-    began = time.time()
-    while ended is None or sender.poll() is None:
-        taken = system.number("select max(id) from access.raw_reading") - before
-        if sender.poll() is None and rate:
-            largest = max(largest, int(min(count, rate * (time.time() - began)) - taken))
-        if taken >= count and system.number("select count(*) from access.outbox") == 0:
-            ended = ended or time.time()
-        if time.time() - began > 300:
-            raise RuntimeError(f"only {taken} of {count} readings after five minutes")
-        time.sleep(0.2)
-    sent = json.loads(sender.communicate()[0])
-    recorded = system.number("select count(*) from access.passage") - passages
-    if recorded != count:
-        raise RuntimeError(f"{count} readings became {recorded} passages")
-    return ended - sent["first"], largest
-
-
-# The till and the feed
+# Pages
 
 
 def _connector(system: System):
     import aiohttp
 
     return aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=system.demo.facts["authority"]), limit=64)
-
-
-def till(context) -> list[Row]:
-    """100 sales a second at the till, over HTTPS through the proxy, and their way into the feed; beside a sale that does nothing but go
-    through the same broker and back."""
-    system = System.running(context)
-    _keep_commit_times(system)
-    middle, late, feed_middle, feed_late = [], [], [], []
-    nothing: list[list[float]] = []
-    for _ in range(context.rounds):
-        nothing.append(_do_nothing(system, 100, 15))
-        waits, sales = _sell(system, 100, 15)
-        middle.append(percentile(waits, 0.5))
-        late.append(percentile(waits, 0.99))
-        system.quiet()
-        delays = _feed_delays(system, sales)
-        feed_middle.append(percentile(delays, 0.5))
-        feed_late.append(percentile(delays, 0.99))
-    return [
-        Row("a sale at the till, p99", "ms", statistics.median(late), "under 50 ms", statistics.median(late) < 50,
-            "do-nothing sale", statistics.median(percentile(waits, 0.99) for waits in nothing),
-            f"100 sales a second for 15 s, through the proxy; p50 {statistics.median(middle):.1f} ms. The do-nothing sale is a message through"
-            f" the same broker and its answer, at the same rate; p50 {statistics.median(percentile(waits, 0.5) for waits in nothing):.1f} ms"),
-        Row("from a sale's commit into the feed, p99", "ms", statistics.median(feed_late), "under 60 ms",
-            statistics.median(feed_late) < 60,
-            note=f"commit to commit, by PostgreSQL's own commit times; p50 {statistics.median(feed_middle):.1f} ms"),
-    ]
-
-
-def _do_nothing(system: System, rate: int, seconds: int) -> list[float]:
-    """How long a message and its answer take, with nobody in between who does anything."""
-    user = re.match(r"http://(.*)@", system.demo.facts["management"]).group(1)
-    done = subprocess.run(
-        [system.bin / "Benchmarks", "hop", "--amqp", f"amqp://{user}@{system.demo.facts['amqp']}", "--rate", str(rate),
-         "--count", str(rate * seconds + 100)], check=True, stdout=subprocess.PIPE, text=True, timeout=seconds + 120)
-    return json.loads(done.stdout)["waits"]
-
-
-def _sell(system: System, rate: int, seconds: float) -> tuple[list[float], list[str]]:
-    """Gives how long each sale took and the ids of those that were completed."""
-    said = [f"Authorization: Bearer {system.demo.facts['till']['key']}", "Accept: application/json", "Content-Type: application/json"]
-    goods = system.demo.goods()
-    cheap = min(goods, key=lambda item: item.get("price", 10**9) if isinstance(item.get("price"), int) else 10**9)
-    cards = random.sample(system.cards, len(system.cards))
-    sales: list[str] = []
-
-    def sell(number: int):
-        sales.append(str(uuid.uuid4()))
-        return "/canteen/tills/self/sales", None, {
-            "saleID": sales[-1], "card": cards[number % len(cards)], "items": [{"item": cheap["item"], "quantity": 1}],
-            "soldAt": datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")}
-
-    visits = system.visit(rate, seconds, sell, '"state":"completed"', headers=said)
-    counted = list(zip(visits, sales[-len(visits):]))
-    wrong = [visit for visit, _ in counted if visit.status != 200 or not visit.told]
-    if len(wrong) > len(counted) // 100:
-        raise RuntimeError(f"{len(wrong)} of {len(counted)} sales were not completed, the first: {wrong[0]}")
-    done = [(visit.wait, sale) for visit, sale in counted if visit.status == 200 and visit.told]
-    return [wait for wait, _ in done], [sale for _, sale in done]
-
-
-def _keep_commit_times(system: System):
-    """PostgreSQL notes when each transaction was committed; the supervisor starts it again after the change."""
-    if system.ask("show track_commit_timestamp") == "on":
-        return
-    subprocess.run(["psql", system.demo.facts["postgres"], "-qc", "alter system set track_commit_timestamp = on"], check=True)
-    os.kill(system.pid("postgres"), 2)
-    time.sleep(2)
-    end = time.time() + 60
-    while time.time() < end:
-        try:
-            if system.ask("show track_commit_timestamp") == "on":
-                return system.quiet()
-        except subprocess.CalledProcessError:
-            pass
-        time.sleep(0.5)
-    raise RuntimeError("PostgreSQL did not come back")
-
-
-def _feed_delays(system: System, sales: list[str]) -> list[float]:
-    """Milliseconds from the commit that completed each sale to the commit of its notice."""
-    from school import derived
-
-    delays = [float(line[0]) for line in system.demo.gather(
-        "create temporary table pair (sale uuid, notice uuid)", "pair", [(sale, derived(sale, "notice")) for sale in sales],
-        "select extract(epoch from pg_xact_commit_timestamp(n.xmin) - pg_xact_commit_timestamp(s.xmin)) * 1000"
-        " from pair join canteen.sale s on s.id = sale join notifier.notice n on n.id = notice")]
-    if len(delays) < len(sales) * 0.99:
-        raise RuntimeError(f"only {len(delays)} of {len(sales)} sales are in the feed")
-    return delays
-
-
-# Pages
 
 
 def pages(context) -> list[Row]:
@@ -528,6 +378,5 @@ def rest(context) -> list[Row]:
 
 
 def benchmarks() -> dict:
-    """By name, in the order in which they run: rest first, for memory grows with what was done; passages last, for after
-    them every child has hundreds of notices, which no letter and no page has to tell of in life."""
-    return {"rest": rest, "signins": signins, "digests": digests, "till": till, "pages": pages, "passages": passages}
+    """By name, in the order in which they run: rest first, for memory grows with what was done."""
+    return {"rest": rest, "signins": signins, "digests": digests, "pages": pages}

@@ -3,6 +3,7 @@
 import tomllib
 from pathlib import Path
 
+from meter import Bill, total
 from walk import FAMILY, Page
 
 BUDGETS = tomllib.loads(Path(__file__).with_name("budgets.toml").read_text())
@@ -17,8 +18,16 @@ def statements(page: Page) -> int:
     return int(BUDGETS["statements"][reader] + log)
 
 
+def is_kept(page: Page, bill: Bill) -> bool:
+    return total(bill).statements <= statements(page)
+
+
 def may_grow(page: Page) -> bool:
     return any(page.route in entry["routes"] for entry in BUDGETS["growing"])
+
+
+def is_about_all_years(page: Page) -> bool:
+    return any(page.route in entry["routes"] for entry in BUDGETS["all_years"])
 
 
 def may_gain_buffers(page: Page) -> bool:
@@ -27,7 +36,7 @@ def may_gain_buffers(page: Page) -> bool:
 
 def excepted_routes() -> set[str]:
     """Those of the entries that give their reason."""
-    entries = BUDGETS["larger"] + BUDGETS["growing"] + BUDGETS["gaining"]
+    entries = BUDGETS["larger"] + BUDGETS["growing"] + BUDGETS["gaining"] + BUDGETS["all_years"]
     if not all(entry.get("reason") for entry in entries):
         raise ValueError("an entry of budgets.toml gives no reason")
     return {route for entry in entries for route in entry["routes"]}

@@ -29,8 +29,8 @@ class Trial:
 #: In the order of `deploy/test All`: the short ones first.
 TRIALS = [
     Trial("Operations", "backup, drill and restore, and the command lines of the manual", "[FILE [TEST]]", installed=parts.operations),
-    Trial("Cost", "how many statements each page makes, and whether it reads more beside other schools", "[FILE [TEST]]",
-          installed=parts.cost),
+    Trial("Cost", "how many statements each page makes, and whether it reads more with other schools or earlier years",
+          "[FILE [TEST]]", installed=parts.cost),
     Trial("Browser pages", "every page's height, names and keyboard, at both widths"),
     Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),
