@@ -87,6 +87,16 @@ extension Directory {
 
     private static let childColumns: SQL = "select \(childFields) from directory_pupil p \(childJoins)"
 
+    /// The same columns for a list: each class and each school is read once, not once for each pupil.
+    private static func childList(where condition: SQL, names: SQL = "left join directory_person n on n.id = p.id") -> SQL {
+        """
+        with p as materialized (select * from directory_pupil p where \(condition)),
+            c as materialized (select id, school_id, grade, letter, ended from directory_class where id = any(array(select class_id from p))),
+            s as materialized (select id, time_zone from directory_school where id = any(array(select school_id from p)))
+        select \(childFields) from p left join c on c.id = p.class_id left join s on s.id = p.school_id \(names)
+        """
+    }
+
     /// By name, and by account number where names are not known.
     private static let childOrder: SQL =
         "\(SQL.nameOrder(of: "n")), case when n.surname is null then p.account_number end, p.id"
@@ -150,7 +160,10 @@ extension Directory {
     static func children(_ ids: [UUID], _ recalled: Recalled, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let unknown = recalled.children.unknown(of: ids)
         if !unknown.isEmpty {
-            _ = try tx.records("\(childColumns) where p.id \(unknown.matched)") { try child(in: $0, into: recalled) }
+            let condition: SQL = "p.id \(unknown.matched)"
+            // For a family, the simpler statement saves more in planning than it reads twice.
+            let sql: SQL = unknown.count < 10 ? "\(childColumns) where \(condition)" : childList(where: condition)
+            _ = try tx.records(sql) { try child(in: $0, into: recalled) }
             recalled.children.noteAsked(unknown)
         }
         return ids.withoutRepeats.compactMap { recalled.children[$0] }
@@ -161,7 +174,7 @@ extension Directory {
         guard !ids.isEmpty else { return [] }
         return try childRows(
             """
-            \(childColumns) where p.id = any(\(ids))
+            \(childList(where: "p.id = any(\(ids))"))
             order by \(childOrder)
             """, in: tx
         ).labelled()
@@ -190,7 +203,7 @@ extension Directory {
         guard !classes.isEmpty else { return [:] }
         let pupils = try childRows(
             """
-            \(childColumns) where p.class_id \(classes.matched) and not p.ended
+            \(childList(where: "p.class_id \(classes.matched) and not p.ended"))
             order by \(childOrder)
             """, in: tx)
         return pupils.labelled(byClass: true).reduce(into: [:]) { byClass, pupil in
@@ -201,18 +214,17 @@ extension Directory {
     /// The pupils of a school who have not left, by class and surname.
     public static func pupils(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [ChildRecord] {
         // The school's names are read together; only a name that is filed under another school is looked up by itself.
-        try childRows(
-            """
-            select \(childFields) from directory_pupil p
-            left join directory_class c on c.id = p.class_id
-            left join directory_school s on s.id = p.school_id
+        let names: SQL = """
             left join directory_person own on own.id = p.id and own.school_id = \(school)
             left join lateral (
                 select own.surname, own.given_name, own.patronymic, own.gender, own.accent where own.id is not null
                 union all
                 (select surname, given_name, patronymic, gender, accent from directory_person where id = p.id and own.id is null limit 1)
             ) n on true
-            where p.school_id = \(school) and not p.ended
+            """
+        return try childRows(
+            """
+            \(childList(where: "p.school_id = \(school) and not p.ended", names: names))
             order by c.grade, c.letter, \(childOrder)
             """, in: tx
         ).labelled(byClass: true)

@@ -38,14 +38,15 @@ extension Directory {
     private static func placements(where condition: SQL, in tx: borrowing Transaction) throws -> [ClassStay] {
         try tx.records(
             """
-            select t.person_id, t.school_id, t.class_id, t.from_at, t.until_at, s.time_zone
-            from (
+            with t as materialized (select * from (
                 select id as person_id, school_id, class_id, placed_at as from_at, null::timestamptz as until_at
                 from directory_pupil where not ended and class_id is not null
                 union all
                 select person_id, school_id, class_id, from_at, until_at from directory_past_class
-            ) t left join directory_school s on s.id = t.school_id
-            where \(condition) order by t.until_at nulls last, t.person_id
+            ) t where \(condition)),
+            s as materialized (select id, time_zone from directory_school where id = any(array(select school_id from t)))
+            select t.person_id, t.school_id, t.class_id, t.from_at, t.until_at, s.time_zone
+            from t left join s on s.id = t.school_id order by t.until_at nulls last, t.person_id
             """
         ) { row in
             let zone = try row["time_zone", as: String?.self].flatMap(SchoolZone.init) ?? .moscow
