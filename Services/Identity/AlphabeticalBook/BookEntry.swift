@@ -50,7 +50,7 @@ struct BookEntry: Sendable {
                     select (array_agg(x.from_on order by x.until_on))[1] as first_on, min(x.until_on) as first_end, max(x.until_on) as last_on,
                         (array_agg(x.class_id order by x.until_on desc))[1] as class_id
                     from past_class x where x.person_id = p.id and x.school_id = b.school_id) s
-                left join class k on k.id = coalesce(u.class_id, s.class_id)
+                left join \(SQL.classes(of: school)) k on k.id = coalesce(u.class_id, s.class_id)
                 left join lateral (
                     select l.effective_on, l.order_id, l.elsewhere from order_line l
                     where l.person_id = p.id and l.school_id = b.school_id and l.state = 'done' and l.kind = 'enrolment'

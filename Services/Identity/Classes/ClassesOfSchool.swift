@@ -108,3 +108,8 @@ struct CloseClass: Sendable {
         try TouchedPeople(classes: [classID]).publish(to: outbox, in: transaction)
     }
 }
+
+extension SQL {
+    /// A school's classes, to join with its pupils: `offset 0` has them read once, not looked up for each pupil.
+    static func classes(of school: UUID) -> SQL { "(select id, grade, letter from class where school_id = \(school) offset 0)" }
+}

@@ -51,7 +51,7 @@ struct SchoolExport: Sendable {
         let rows = try tx.records(
             """
             select k.grade, k.letter, p.roster_number, p.surname, p.given_name, p.patronymic, p.gender, p.birth_on
-            from pupil u join person p on p.id = u.person_id join class k on k.id = u.class_id
+            from pupil u join person p on p.id = u.person_id join \(SQL.classes(of: school)) k on k.id = u.class_id
             where u.school_id = \(school) and not u.ended order by k.grade, k.letter, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
@@ -67,13 +67,15 @@ struct SchoolExport: Sendable {
             select c.roster_number as pupil_number, concat_ws(' ', c.surname, c.given_name, c.patronymic) as pupil_name, k.grade, k.letter,
                 \(ListNumbers.number(at: [school])) as roster_number,
                 g.relation, p.surname, p.given_name, p.patronymic, p.gender, \(RosterContact.listed) as roster_line
-            from pupil u join person c on c.id = u.person_id
-                left join class k on k.id = coalesce(
-                    u.class_id, (select class_id from past_class where person_id = c.id order by until_on desc limit 1))
+            from (
+                select c.id, c.roster_number, c.surname, c.given_name, c.patronymic, u.class_id
+                from pupil u join person c on c.id = u.person_id
+                where u.school_id = \(school) and u.ended = \(ofLeavers) and (u.ended or (u.class_id is not null and not c.ended))
+                offset 0) c
+                left join \(SQL.classes(of: school)) k on k.id = coalesce(
+                    c.class_id, (select class_id from past_class where person_id = c.id order by until_on desc limit 1))
                 join guardianship g on g.child_id = c.id join person p on p.id = g.guardian_id
-            where u.school_id = \(school) and u.ended = \(ofLeavers) and not g.ended and not p.ended
-                and (u.ended or (u.class_id is not null and not c.ended)) and g.source <> 'family'
-                and coalesce(g.until_on >= \(visit.today), true)
+            where not g.ended and not p.ended and g.source <> 'family' and coalesce(g.until_on >= \(visit.today), true)
             order by k.grade, k.letter, \(SQL.nameOrder(of: "c")), c.id,
                 g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """

@@ -17,18 +17,18 @@ struct SchoolRecords {
     /// The owners of the accounts in Ledger's export, which has no names (D-05).
     func owners(in tx: borrowing Transaction) throws -> ExportTable {
         let columns: [Column] = [
-            .text("Лицевой счёт", "u.account_number"), .text("ИДН", "u.pupil_code"), .text("ФИО", Self.name("p")),
-            .text("Класс", "case when not u.ended then \(Self.className) end"), .text("Кто", "own.who"),
+            .text("Лицевой счёт", "own.account_number"), .text("ИДН", "own.pupil_code"), .text("ФИО", Self.name("p")),
+            .text("Класс", Self.className), .text("Кто", "own.who"),
             .text(ExportTable.personCode, "p.id"),
         ]
         let source: SQL = """
-            (select person_id, true as is_pupil, case when ended then 'выбывший ученик' else 'ученик' end as who
+            (select person_id, true as is_pupil, case when ended then 'выбывший ученик' else 'ученик' end as who,
+                    account_number, pupil_code, case when not ended then class_id end as class_id
                 from pupil where school_id = \(school)
                 union all
-                select person_id, false, case when bool_and(ended) then 'бывший сотрудник' else 'сотрудник' end
+                select person_id, false, case when bool_and(ended) then 'бывший сотрудник' else 'сотрудник' end, null, null, null
                 from role_held where school_id = \(school) group by person_id) own
-            join person p on p.id = own.person_id left join pupil u on u.person_id = p.id and own.is_pupil
-            left join class k on k.id = u.class_id
+            join person p on p.id = own.person_id left join \(SQL.classes(of: school)) k on k.id = own.class_id
             order by own.is_pupil desc, \(SQL.nameOrder(of: "p")), p.id
             """
         let about: String = """

@@ -80,7 +80,7 @@ extension YearPlan {
                         and l.change_id is null and f.grade + 1 = c.grade
                         and l.effective_on >= \(summer)::date - case when l.kind = 'promotion' then 31 else 0 end
                     order by l.effective_on desc limit 1) as former_class_id
-            from pupil u join person p on p.id = u.person_id join class c on c.id = u.class_id
+            from pupil u join person p on p.id = u.person_id join \(SQL.classes(of: school)) c on c.id = u.class_id
                 left join year_change_decision d on d.change_id = \(change.id) and d.person_id = u.person_id and d.grade = c.grade
                 left join lateral (
                     select l.kind, l.reason, coalesce(k.grade, c.grade) as grade, coalesce(k.letter, c.letter) as letter
