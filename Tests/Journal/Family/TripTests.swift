@@ -70,6 +70,23 @@ import Testing
         }
     }
 
+    @Test("A yes and its withdrawal at two copies leave no excuse, and an erased pupil gets no place")
+    func lateFacts() async throws {
+        try await school.story { [school] client in
+            let biologist: Browser = try await school.reader(school.biologist, client)
+            _ = try await biologist.post(school.lesson, ["cell-\(school.masha.text)": "н"])
+            for turn in Int64(1)...5 {
+                async let agreed: Void = hear(2 * turn, on: friday)
+                async let withdrawn: Void = hear(2 * turn + 1, on: friday, ended: true)
+                _ = try await (agreed, withdrawn)
+                #expect(try await register() == ["absent"])
+            }
+            try await school.database.transaction { try WhatIsKept.book.forget(school.masha, in: $0) }
+            try await hear(12, on: friday, ended: true)
+            #expect(try await school.database.rows("select count(*) from trip_place", as: Int.self) == [0])
+        }
+    }
+
     @Test("BY-08: leaving with the class is no discrepancy; staying away after its return is one")
     func leaving() async throws {
         try await school.story { [school] _ in

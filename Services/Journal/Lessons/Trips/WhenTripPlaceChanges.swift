@@ -12,6 +12,13 @@ package enum WhenTripPlaceChanges {
 
     static func react(to heard: Received<TripPlaceChanged>, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let id: UUID = heard.event.placeID
+        let pupil: UUID = heard.event.personID
+        // Another copy may be excusing lessons by the version before this one.
+        try tx.execute("select pg_advisory_xact_lock(hashtext('trip_place'), hashtext(\(pupil.uuidString)))")
+        // Notifier ends an erased pupil's places, and that may arrive after the erasure.
+        guard try tx.first("select true from erased_pupil where person_id = \(pupil)", as: Bool.self) == nil else {
+            return
+        }
         let before: TripPlace? = try TripPlace.going(where: "id = \(id)", in: tx).first
         guard try store(heard.event, version: heard.version, in: tx) else { return }
         for note in try before?.notesForAbsences(in: tx) ?? [] {
