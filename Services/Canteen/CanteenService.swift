@@ -36,7 +36,7 @@ import Web
                 queue: "canteen.absences", afterBatch: { await CanteenNews.ordersChanged.tell($0) },
                 [
                     .each(AbsenceNoteChanged.self) { try WhenChildIsAway.react(to: $0, in: $1, $2) },
-                    .each(TripPlaceChanged.self) { try WhenChildIsAway.react(toTrip: $0, in: $1, $2) },
+                    WhenChildIsAway.trips,
                 ]),
             Hearing(
                 queue: "canteen.cards",

@@ -15,6 +15,12 @@ enum WhenChildIsAway {
     /// A note is cut off this many days after its first day.
     static let maximumDays = 60
 
+    static let trips: Subscription = .batch(
+        TripPlaceChanged.self, endUnnamed: { try endUnnamedTrips(in: $0, $1, at: Date()) },
+        { places, tx, outbox in
+            for place in places { try react(toTrip: place, in: tx, outbox) }
+        })
+
     static func react(
         to heard: Received<AbsenceNoteChanged>, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date = Date()
     ) throws {
@@ -25,6 +31,32 @@ enum WhenChildIsAway {
         toTrip heard: Received<TripPlaceChanged>, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date = Date()
     ) throws {
         try follow(ToldAbsence(heard.event), version: heard.version, in: tx, outbox, at: now)
+    }
+
+    /// Orders the meals again where a restored Notifier has lost the consent, on the days still open for ordering.
+    static func endUnnamedTrips(in run: UUID, _ tx: borrowing Transaction, at now: Date) throws {
+        let lost: [(UUID, UUID)] = try tx.rows(
+            """
+            update absence_note n set ended = true
+            where n.reason = \(ToldAbsence.trip) and not n.ended and n.told_at < \(run.moment ?? now)
+                and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = n.id)
+            returning n.id, n.person_id
+            """, as: UUID.self, UUID.self)
+        for (place, child) in lost {
+            guard let school = try Directory.child(child, in: tx)?.schoolID else { continue }
+            let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+            let rules: OrderRules = try OrderRules.of(school, in: tx)
+            let away: [Day: UUID] = try days(of: child, in: tx)
+            let own: SQL = "person_id = \(child) and note_id = \(place)"
+            for (day, isInTime) in try tx.rows("select day, is_in_time from absence where \(own)", as: Day.self, Bool.self) {
+                if let other = away[day] {
+                    try tx.execute("update absence set note_id = \(other) where \(own) and day = \(day)")
+                } else if !isInTime || rules.isOpen(day, at: now, in: zone) {
+                    try tx.execute("delete from absence where \(own) and day = \(day)")
+                }
+            }
+            CanteenNews.ordersChanged.note([school])
+        }
     }
 
     private static func follow(

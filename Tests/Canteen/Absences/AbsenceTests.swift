@@ -94,6 +94,15 @@ extension CanteenOfTests {
         // He goes again, but today's meal is cooked by now.
         #expect(try await hear(5, at: canteen.now) == [1, 0])
         #expect(try await canteen.cancelled().last?.late.map(\.day) == [today])
+        // A restored Notifier names its places without this one: before the consent was given, and after.
+        _ = try await hear(6, ended: true, at: canteen.morning)
+        _ = try await hear(7, at: canteen.morning)
+        for (begun, ordered) in [(canteen.morning - 1, [0, 0]), (canteen.morning + 1, [1, 0])] {
+            try await canteen.database.transaction {
+                try WhenChildIsAway.endUnnamedTrips(in: .v7(at: begun), $0, at: begun)
+            }
+            #expect(try await hear(7, at: canteen.morning) == ordered)
+        }
     }
 
     @Test("What was told in time is in time, however late it is heard; a part of a day takes nobody off")
