@@ -94,6 +94,22 @@ import Testing
         #expect(try await school.firstDifference() == nil, "seed \(seed)")
     }
 
+    @Test("It comes back when a restored Notifier has lost the consent, however late Ledger heard of that consent")
+    func lostConsent() async throws {
+        try await school.open()
+        try await nameSchool()
+        try await school.topUp(school.masha, 500)
+        let lost: TripPlaceChanged = place(.v7(), of: school.masha, version: 1, owed: 450)
+        for (begun, left) in [(school.now - 1, Money.roubles(50)), (school.now + 600, .roubles(500))] {
+            try await school.database.transaction { [school] tx in
+                try WhenTripPlaceChanges.react(to: lost, version: 1, in: tx, school.outbox, at: school.now + 900)
+                try WhenTripPlaceChanges.endUnnamed(in: .v7(at: begun), tx, at: school.now + 900)
+            }
+            try await round(afterDays: 1)
+            #expect(try await school.account(school.masha)?.balance == left)
+        }
+    }
+
     @Test("It waits for money, is among the family's services, and comes back by itself alone")
     func story() async throws {
         try await Cabinet.story(school) { cabinet in

@@ -20,13 +20,15 @@ enum WhenTripPlaceChanges {
         to place: TripPlaceChanged, version: Int64, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
         _ = try tx.lock(accounts: [Account.id(of: place.personID)])
+        // A consent that waited in the queue is still older than a republication that began meanwhile.
+        let heardAt: Date = min(now, place.at + 60)
         let changed: Int = try tx.execute(
             """
             insert into trip_place as known
                 (id, person_id, school_id, title, from_on, until_on, owed, leader_id, version, heard_at)
             values (\(place.placeID), \(place.personID), \(place.schoolID),
                 \(place.title.isEmpty ? "Поездка" : place.title), \(place.from), \(max(place.from, place.until)),
-                \(max(place.owed, .zero)), \(place.leaderID), \(version), \(now))
+                \(max(place.owed, .zero)), \(place.leaderID), \(version), \(heardAt))
             on conflict (id) do update set title = excluded.title, from_on = excluded.from_on,
                 until_on = excluded.until_on, owed = excluded.owed, leader_id = excluded.leader_id,
                 version = excluded.version, heard_at = excluded.heard_at, is_settled = false
