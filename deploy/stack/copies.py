@@ -47,22 +47,35 @@ def of_notices(kind: str, *tables: str) -> Copy:
 ACCOUNTS = "person_id, balance, held, daily_limit, version from ledger.meals_account"
 NOTES = "id, from_on, ended, version from journal.absence_note"
 DAYS = "class_id, day, version from journal.class_day"
+PLACES = "id, from_on, version from notifier.trip_place join notifier.trip on announcement_id = trip_id where goes"
 COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
     Copy("identity.bank_details", f"school_id, account, {VERSION}", "school_id, account, version from ledger.bank_details"),
     Copy("ledger.known_till", f"id, name, {VERSION}", "id, name, version from canteen.till"),
     Copy("ledger.meal_category", f"id, title, ended, {VERSION}", "id, title, ended, version from canteen.meal_category"),
+    # The books keep the places of erased pupils, which Notifier forgets.
+    Copy(
+        "ledger.trip_place", f"id, owed, {VERSION}", "id, owed_kopecks, version from notifier.trip_place",
+        "id in (select id from notifier.trip_place)"),
     Copy("canteen.account_hint", f"person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, {VERSION}", ACCOUNTS),
     Copy("canteen.known_card", f"id, person_id, {VERSION}", "id, person_id, version from access.card"),
     Copy("canteen.absence_note", f"id, from_on, ended, {VERSION}", NOTES, "reason <> 'trip'"),
+    Copy("canteen.absence_note", f"id, from_on, {VERSION}", f"{PLACES} and cancels_meals", "reason = 'trip' and not ended"),
     Copy("canteen.class_lessons", f"class_id, day, {VERSION}", DAYS),
     Copy("canteen.noted_lesson", f"id, person_id, {VERSION}", "id, person_id, version from journal.attendance"),
     Copy("access.class_hours", f"class_id, day, {VERSION}", f"{DAYS} where day >= current_date", "day >= current_date"),
+    Copy(
+        "access.trip_place", f"id, from_on, {VERSION}", f"{PLACES} and until_on >= current_date",
+        "not ended and until_on >= current_date"),
+    Copy("journal.trip_place", f"id, from_on, {VERSION}", PLACES, "not ended"),
     Copy("journal.pupil_birthday", "person_id, born_on", "id, birth_on from identity.person where kind = 'pupil'"),
     Copy("journal.pupil_order", f"id, person_id, {VERSION}", "id, person_id, version from identity.order_line"),
     Copy("journal.meal_cut_off", f"menu_id, day, {VERSION}", "id, day, version from canteen.menu", "order_until is not null and not ended"),
     Copy("notifier.child_account", f"child_id, balance_kopecks, held_kopecks, daily_limit_kopecks, {VERSION}", ACCOUNTS),
     Copy("notifier.contact", f"person_id, email, phone, {VERSION}", "person_id, email, phone, version from identity.contact"),
     Copy("notifier.absence_note", f"id, from_on, ended, {VERSION}", NOTES),
+    Copy(
+        "notifier.trip_payment", "place_id, paid_kopecks",
+        "id, paid from ledger.trip_place join notifier.trip_place using (id) where paid > 0", "paid_kopecks > 0"),
     Copy("notifier.class_day", f"class_id, day, {VERSION}", DAYS),
     Copy("notifier.lesson_record", f"lesson_id, topic, due_on, {VERSION}", "id, topic, due_on, version from journal.lesson"),
     Copy("notifier.school_hours", f"school_id, {VERSION}", "school_id, version from journal.school_hours"),
