@@ -23,6 +23,9 @@ actor SixServices {
         let database: Database
         let outbox: Outbox
         let hearings: [Hearing]
+        /// The consumers whose queues are not made.
+        let unheard: [Hearing]
+        let parts: Parts
     }
 
     nonisolated let members: [String: Member]
@@ -60,7 +63,10 @@ actor SixServices {
     ) async throws -> Member {
         let outbox = Outbox(service: S.name, prefix: prefix)
         let parts = try await S.parts(database: database.database, outbox: outbox)
-        return Member(name: S.name, database: database.database, outbox: outbox, hearings: S.hearings(parts).filter { hears($0.queue) })
+        let all: [Hearing] = S.hearings(parts)
+        return Member(
+            name: S.name, database: database.database, outbox: outbox, hearings: all.filter { hears($0.queue) },
+            unheard: all.filter { !hears($0.queue) }, parts: parts)
     }
 
     private init(_ members: [Member]) throws {
