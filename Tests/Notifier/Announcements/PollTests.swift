@@ -29,7 +29,7 @@ import Testing
     /// - Returns: the poll's identifier.
     private func make(by author: Browser, _ more: [(String, String)] = []) async throws -> UUID {
         let form: [(String, String)] = [
-            ("headline", "Куда поедем"), ("options", "Планетарий\r\n\r\n Зоопарк \r\nТеатр"),
+            ("headline", "Куда поедем"), ("options", "Планетарий\r\n\r\n Зоопарк \r\n- Театр"),
             ("until", (school.today + 3).iso),
         ]
         let made = try await author.post("/notifier/polls", form + more)
@@ -138,6 +138,9 @@ import Testing
             #expect(try await !(subjects(to: people.other) + subjects(to: people.aunt)).contains(reminder))
             #expect(try await waiting(mother).first?.hasPrefix("Маша · ") == true)
             for option in ["0", "0", "1"] { try await mother.post(first, [("option", option)]) }
+            let forms: String = try await mother.get(path(poll)).body
+            #expect(forms.ranges(of: "<legend>Маша: ").count == 2 && forms.contains("action=\"\(first)\""))
+            #expect(forms.contains("Ответ семьи: Зоопарк") && forms.contains(">Театр<"))
             #expect(try await waiting(mother) == [])
             #expect(try await subjects(to: people.mother) == [], "a reminder that has not gone is withdrawn")
             #expect(try await counts(poll, teacher) == [0, 2, 0])

@@ -22,9 +22,15 @@ struct PollInputs: Inputs {
     let details: Input<String> = Input.text("text", .tr("Explanation, if needed"), maximumLength: 2_000).or("")
 
     private static func lines(of text: String) -> [String]? {
-        let all: [String] = text.split(whereSeparator: \.isNewline)
-            .map { $0.split(whereSeparator: \.isWhitespace).joined(separator: " ") }.filter { !$0.isEmpty }
+        let all: [String] = text.split(whereSeparator: \.isNewline).map(option(in:)).filter { !$0.isEmpty }
         return Poll.numbersOfOptions.contains(all.count) ? all : nil
+    }
+
+    /// Drops the dash or bullet of a typed list; before a number it may be a minus, and stays.
+    private static func option(in line: Substring) -> String {
+        let whole: String = line.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let rest: Substring = whole.drop { "-–—•* ".contains($0) }
+        return rest.first?.isLetter == true ? String(rest) : whole
     }
 
     private static func text(of lines: [String]) -> String { lines.joined(separator: "\n") }

@@ -8,7 +8,6 @@ import Web
 struct PollPage: Page {
     /// The form of one child.
     struct Ballot: Encodable, Sendable {
-        /// Nil where the reader has one child in the poll.
         let name: String?
         /// What is known of the answer that was given.
         let given: String?
@@ -167,7 +166,7 @@ extension PollReading {
                     isTicked: chosen.contains(place))
             }
             return PollPage.Ballot(
-                name: own.count > 1 ? child.name?.given : nil, given: isAnswered ? given : nil,
+                name: child.name?.given, given: isAnswered ? given : nil,
                 address: mayAnswer
                     ? Routes.address("/notifier/children/{child}/polls/{poll}/answer", child.id, poll.id) : nil,
                 options: mayAnswer ? boxes : [],
