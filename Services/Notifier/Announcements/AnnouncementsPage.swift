@@ -19,7 +19,7 @@ struct AnnouncementsPage: Page {
         let isWaiting: Bool
         /// How many have read it; only for those who may know.
         let readers: String?
-        /// The name of its kind; nil for a plain announcement.
+        /// The name of its kind; nil for a plain announcement, or if that is its title.
         var kind: String?
         /// Until when it waits for the reader's answer; nil if it does not.
         var plea: String?
@@ -64,7 +64,7 @@ extension AnnouncementsPage {
                 isWaiting: one.asksConfirmation && one.confirmedAt == nil && readers == nil,
                 readers: one.isWithdrawn
                     ? visit.tr("taken back") : readers.map { visit.trn($0, "%d person has read it", "%d people have read it") },
-                kind: one.kind == .plain ? nil : visit.name(of: one.kind),
+                kind: one.kind == .plain || one.title == visit.name(of: one.kind) ? nil : visit.name(of: one.kind),
                 plea: one.silent.isEmpty ? nil : one.question.map { words.plea(of: $0, for: []) })
         }
         let today = visit.today

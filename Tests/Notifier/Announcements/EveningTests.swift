@@ -108,7 +108,77 @@ import Testing
             #expect(try await subjects(school, to: school.mother(2)).isEmpty)
             try await organiser.post("\(page)/end")
             #expect(try await mother.get(page).body.contains("Все встречи этого вечера отменены"))
+            #expect(try await mother.json(page)["remaining"] as? String == second)
             #expect(try await values("time", "booked", mother, second) == ["19:00"])
+        }
+    }
+
+    @Test("PO-5: a teacher of two classes has one room, one set of breaks and one list; a class is invited once")
+    func sameHours() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6403)
+        try await school.story { browsers in
+            var leader: TalkingSchool.Person = school.person(.classTeacher)
+            leader.roles.append(RoleHeld(schoolID: school.schools[0], role: .classTeacher, classID: school.classes[1].id))
+            let rights: RightsChanged = RightsChanged(personID: leader.id, version: 2, roles: leader.roles, children: [])
+            try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
+            let teacher: Browser = try await browsers.of(leader)
+            let head: Browser = try await browsers.of(school.person(.director))
+            let mother: Browser = try await browsers.of(school.mother(1))
+            let first: String = try await announce(by: head, school, [("class", school.classes[0].id.text)])
+            let twice = try await head.post("/notifier/evenings", [("day", (school.today + 7).iso)])
+            #expect(twice.status == .unprocessableContent && twice.body.contains("уже объявлены"))
+
+            let hours: Fields = [("room", "каб. 21"), ("slot", "19:00"), ("slot", "19:10")]
+            try await teacher.post("\(first)/offer", hours)
+            let second: String = try await announce(
+                by: head, school, [("class", school.classes[1].id.text), ("slot", "15")])
+            try await mother.post("\(second)/proposal", [with(leader, about: school.pupil(1).id)])
+            try await mother.post("\(second)/confirmation", shownRound(mother, second))
+            #expect(try await values("time", "booked", mother, second) == ["19:00"])
+            let seen: String = try await mother.get(second).body
+            #expect(seen.contains("каб. 21") && !seen.contains("кабинет: каб"))
+            #expect(try await teacher.get("\(first)/list").body.contains("(19:00–19:15)"))
+
+            // Saving the longer slots as they stand does not widen the break among the shorter ones.
+            try await teacher.post("\(second)/offer", [("slot", "19:00")])
+            let slots: [[String: Any]] = try await teacher.json("\(first)/list")["slots"] as? [[String: Any]] ?? []
+            #expect(slots.count { $0["isOffered"] as? Bool == true } == 2)
+            try await teacher.post("\(first)/offer", hours + [("away", "yes")])
+            #expect(try await values("time", "booked", mother, second).isEmpty)
+            #expect(try await subjects(school, to: school.mother(1)) == ["Ваша встреча с учителем отменена"])
+        }
+    }
+
+    @Test("PO-5: the form's day skips the holidays, and a family hears that a change of class has ended its meeting")
+    func holidaysAndMove() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6404)
+        try await school.story { browsers in
+            let monday: Day = school.today + (22 - school.today.weekday)
+            let days: SchoolDaysChanged = SchoolDaysChanged(
+                schoolID: school.schools[0], version: 1,
+                terms: [TermDays(first: monday - 60, last: school.today), TermDays(first: monday, last: monday + 60)])
+            try await school.database.transaction { _ = try Directory.apply([Told(days)], in: $0) }
+            let leader: TalkingSchool.Person = school.person(.classTeacher)
+            let teacher: Browser = try await browsers.of(leader)
+            #expect(try await teacher.get("/notifier/evenings/new").body.contains("value=\"\(monday.iso)\""))
+
+            let page: String = try await announce(by: teacher, school)
+            let mother: Browser = try await browsers.of(school.mother(0))
+            try await mother.post("\(page)/proposal", [with(leader, about: school.pupil(0).id)])
+            try await mother.post("\(page)/confirmation", shownRound(mother, page))
+            let moved: PupilChanged = PupilChanged(
+                personID: school.pupil(0).id, version: 2, schoolID: school.schools[0], classID: school.classes[1].id,
+                accountNumber: "4079000000", pupilCode: "I99")
+            try await school.database.transaction { _ = try Directory.apply([Told(moved)], in: $0) }
+            try await school.database.execute(
+                """
+                insert into contact (person_id, email, email_confirmed, language, version)
+                values (\(school.mother(0).id), 'mother@example.org', true, 'ru', 1)
+                """)
+            #expect(try await SettleEvenings(school.parts()).settle(at: Date()) == 1)
+            let letters: [String] = try await school.database.rows("select body_text from letter", as: String.self)
+            #expect(letters.count { $0.contains("в другом классе") } == 1)
+            #expect(try await subjects(school, to: school.mother(0)) == ["Ваша встреча с учителем отменена"])
         }
     }
 
@@ -137,7 +207,9 @@ import Testing
             #expect(seen.contains("вы в листе ожидания") && !seen.contains(children[winner].text))
 
             // The database refuses the teacher's time by itself, also to another evening with other slots.
-            let other: String = try await announce(by: organiser, school, [("slot", "15")])
+            let other: String = try await announce(
+                by: browsers.of(school.person(.director)), school,
+                [("slot", "15"), ("class", school.classes[1].id.text)])
             let id: UUID = try #require(UUID(uuidString: String(other.suffix(36))))
             let isTaken: Bool = try await school.database.transaction { tx in
                 try EveningMeeting(

@@ -101,6 +101,11 @@ extension Evening {
         try found("e.school_id = \(school) and e.ends_at > \(now)", in: tx).filter { !$0.isCancelled }
     }
 
+    /// Returns the school's other coming evenings that share some of its hours.
+    func simultaneous(at now: Date, in tx: borrowing Transaction) throws -> [Evening] {
+        try Self.ahead(at: schoolID, now: now, in: tx).filter { $0.id != id && $0.hours.overlaps(hours) }
+    }
+
     private static func found(
         _ condition: SQL, for reader: UUID? = nil, in tx: borrowing Transaction
     ) throws -> [Evening] {

@@ -11,7 +11,7 @@ struct EveningBooking: Encodable, Sendable {
         /// The value of the field `with`.
         let key: String
         let name: String
-        /// The child, the subjects and the room, as far as the row needs them.
+        /// The child, the subjects, the school and the room, as far as the row needs them.
         let note: String
         var isTicked: Bool = false
         /// Whether the family is on his waiting list.
@@ -57,8 +57,10 @@ extension EveningBooking {
         let visit: Visit = form.visit
         let now: Date = visit.now
         let waits: [EveningWait] = try EveningWait.all(at: family.evenings.map(\.id), in: tx)
+        let schools: [UUID] = family.evenings.map(\.schoolID).withoutRepeats
         let rows: Rows = Rows(
             family: family, form: form, awaited: Set(waits.map(\.pair)),
+            schools: try schools.count > 1 ? Directory.schools(schools, in: tx) : [],
             people: try Directory.people(
                 (family.options.map(\.pair) + family.meetings.map(\.pair)).map(\.teacher), in: tx))
         let sorted: [FamilyEvening.Option] = family.options.sortedByName {
@@ -79,7 +81,10 @@ extension EveningBooking {
             evening.takesBookings(at: now)
                 && family.children.contains { evening.invites($0) && !evening.answered.contains($0.id) }
         }
-        let limits: [String] = family.evenings.map { String($0.meetingsPerFamily) }
+        let limits: [String] = family.evenings.map { evening in
+            let names: String = family.children.filter(evening.invites).compactMap(\.name?.given).joined(separator: ", ")
+            return String(evening.meetingsPerFamily) + (family.evenings.count > 1 ? " (\(names))" : "")
+        }
         self.init(
             held: family.meetings.filter { $0.heldUntil != nil }.compactMap(rows.meeting),
             booked: family.meetings.filter { $0.heldUntil == nil }.compactMap(rows.meeting),
@@ -90,7 +95,7 @@ extension EveningBooking {
                 )
             }.filter { !$0.teachers.isEmpty },
             isChoosing: family.meetings.isEmpty || form.reader?.has(MeetingInputs.pairs) == true,
-            limit: visit.tr("Limit of meetings for a family: %@.", limits.joined(separator: " + ")),
+            limit: visit.tr("Limit of meetings for a family: %@.", limits.joined(separator: ", ")),
             full: full.map { rows.teacher($0.pair, namesChild: true) },
             away: sorted.filter(\.offer.isAway).map { rows.name($0.pair.teacher) }.withoutRepeats.joined(
                 separator: ", "),
@@ -106,6 +111,8 @@ extension EveningBooking {
         let family: FamilyEvening
         let form: FormRenderer
         let awaited: Set<MeetingPair>
+        /// Empty unless the round leads through several.
+        let schools: [SchoolRecord]
         let people: [UUID: PersonRecord]
 
         func name(_ teacher: UUID) -> String {
@@ -116,7 +123,7 @@ extension EveningBooking {
             let child: ChildRecord? = family.children.first { $0.id == pair.child }
             let parts: [String?] = [
                 namesChild && family.children.count > 1 ? child?.name?.given : nil,
-                family.option(pair)?.teaching.line(form.visit), room.map { form.visit.tr("room: %@", $0) },
+                family.option(pair)?.teaching.line(form.visit), schools.first { $0.id == child?.schoolID }?.name, room,
             ]
             return Teacher(
                 key: pair.key, name: name(pair.teacher), note: parts.compactMap(\.self).joined(separator: " · "),
@@ -129,7 +136,7 @@ extension EveningBooking {
             let now: Date = form.visit.now
             let others: [TimeOfDay] = family.slots(for: meeting.pair, at: evening, after: now)
                 .filter { $0 != meeting.slot }.map { evening.zone.timeOfDay(of: $0.lowerBound) }
-            let room: String? = family.offers.of(meeting.pair.teacher, at: evening.id).room
+            let room: String? = family.offers.of(meeting.pair.teacher, at: evening.id).place(form.visit)
             return Meeting(
                 id: meeting.id, time: evening.time(meeting.slot.lowerBound),
                 teacher: teacher(meeting.pair, namesChild: true, room: room),

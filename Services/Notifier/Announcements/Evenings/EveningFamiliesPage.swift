@@ -65,7 +65,7 @@ extension EveningFamiliesPage {
             let parts: [String?] = [
                 visit.tr("booked: %@ of %@", taken, evening.slots.count(where: offer.offers)),
                 waiting > 0 ? visit.tr("on the waiting list: %@", waiting) : nil,
-                offer.room.map { visit.tr("room: %@", $0) },
+                offer.place(visit),
             ]
             return parts.compactMap(\.self).joined(separator: " · ")
         }

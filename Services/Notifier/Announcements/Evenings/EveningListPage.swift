@@ -9,7 +9,7 @@ struct EveningListPage: Page {
     struct Slot: Encodable, Sendable {
         let time: String
         let isOffered: Bool
-        /// The pupil whose family comes; nil for a slot that is not booked.
+        /// The pupil whose family comes, to any evening of the school; nil for a slot that is not booked.
         let pupil: String?
         /// Whether he is booked then at another evening.
         let isElsewhere: Bool
@@ -49,16 +49,24 @@ extension EveningListPage {
         let meetings: [EveningMeeting] = try EveningMeeting.standing(
             with: [teacher], orAbout: [], onDayOf: evening, at: visit.now, in: tx
         ).filter { $0.heldUntil == nil }
-        let own: [EveningMeeting] = meetings.filter { $0.eveningID == evening.id }
         let waiting: [UUID] = try EveningWait.all(at: [evening.id], in: tx).filter { $0.pair.teacher == teacher }
             .map(\.pair.child)
-        let children: [ChildRecord] = try Directory.children(own.map(\.pair.child) + waiting, in: tx)
+        let children: [ChildRecord] = try Directory.children(meetings.map(\.pair.child) + waiting, in: tx)
+        let ofSchool: Set<UUID> = Set(children.filter { $0.schoolID == evening.schoolID }.map(\.id))
+        let own: [EveningMeeting] = meetings.filter { $0.eveningID == evening.id || ofSchool.contains($0.pair.child) }
         func name(_ id: UUID) -> String {
             let child: ChildRecord? = children.first { $0.id == id }
             return [child?.name?.listed, child?.className?.text].compactMap(\.self).joined(separator: ", ")
         }
+        func pupils(in slot: Range<Date>) -> String? {
+            let names: [String] = own.filter { $0.slot.overlaps(slot) }.map { meeting in
+                let hours: String = "\(evening.time(meeting.slot.lowerBound))–\(evening.time(meeting.slot.upperBound))"
+                return name(meeting.pair.child) + (meeting.slot == slot ? "" : " (\(hours))")
+            }
+            return names.isEmpty ? nil : names.joined(separator: "; ")
+        }
         let note: [String?] = [
-            visit.viewer.name, evening.when(visit.format), offer.room.map { visit.tr("room: %@", $0) },
+            visit.viewer.name, evening.when(visit.format), offer.place(visit),
         ]
         self.init(
             title: visit.tr("My meetings"), about: evening.title, evening: evening.address,
@@ -67,7 +75,7 @@ extension EveningListPage {
             slots: evening.slots.map { slot in
                 Slot(
                     time: evening.time(slot.lowerBound), isOffered: !offer.closedSlots.contains(slot.lowerBound),
-                    pupil: own.first { $0.slot == slot }.map { name($0.pair.child) },
+                    pupil: pupils(in: slot),
                     isElsewhere: meetings.contains { $0.eveningID != evening.id && $0.slot.overlaps(slot) })
             }, waiting: waiting.map(name).joined(separator: "; "),
             offer: evening.isAhead(at: visit.now)

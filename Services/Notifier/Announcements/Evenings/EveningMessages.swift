@@ -24,13 +24,18 @@ struct EveningMessages: Sendable {
     ) throws {
         let details: Details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: writer, to: details.parents, at: now, in: tx) { words in
-            let reason: String = words.tr("The teacher cannot meet you at this time.")
+            let reason: String =
+                details.isInvited
+                ? words.tr("The teacher cannot meet you at this time.")
+                : words.tr("The child is now in another class, and these meetings are for the former one.")
             return (words.tr("Your meeting with the teacher is cancelled"), details.line(words) + "\n" + reason)
         }
     }
 
     private struct Details {
         let parents: [UUID]
+        let isInvited: Bool
+        private let child: String
         private let day: Day
         private let time: String
         private let teacher: String
@@ -38,12 +43,15 @@ struct EveningMessages: Sendable {
         init(of meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
             let pair: MeetingPair = meeting.pair
             parents = try Question.answerers(for: [pair.child], on: evening.zone.day(of: now), in: tx)
+            let pupil: ChildRecord? = try Directory.children([pair.child], in: tx).first
+            isInvited = pupil.map(evening.invites) ?? true
+            child = pupil?.name?.given ?? ""
             day = evening.day
             time = evening.time(meeting.slot.lowerBound)
             teacher = try Directory.person(pair.teacher, in: tx)?.name.full ?? ""
         }
 
-        func line(_ words: Words) -> String { "\(words.format.longDate(day)), \(time). \(teacher)." }
+        func line(_ words: Words) -> String { "\(child). \(words.format.longDate(day)), \(time). \(teacher)." }
     }
 
     /// Writes one message for each language that the people read.
@@ -61,9 +69,11 @@ struct EveningMessages: Sendable {
                 people: Dictionary(uniqueKeysWithValues: same.map { ($0, true) }), schools: [evening.schoolID])
             let text: String = said.text + "\n\n" + copies.publicAddress + evening.address
             try SendMessage.write(id, said.title, text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
+            // Messages are not mailed by default, so this goes the way that the invitation went.
             try copies.send(
                 SendCopies.Said(
-                    id: id, kind: .message, title: said.title, text: text, from: name, school: evening.schoolID),
+                    id: id, kind: .announcement, title: said.title, text: text, from: name, school: evening.schoolID,
+                    place: Routes.address("/notifier/messages/{message}", id)),
                 to: same, at: now, in: tx)
         }
     }

@@ -13,6 +13,8 @@ struct EveningPage: Page {
     /// Until when one books, or that it is over.
     let state: String
     let isCancelled: Bool
+    /// Of a cancelled evening: the address of another on its day to which the reader's family is still invited.
+    let remaining: String?
     let done: String?
     let warning: String?
     /// Only for a legal guardian of an invited child.
@@ -53,11 +55,13 @@ extension EveningPage {
             case .partly, nil: nil
             }
         let partly: String = visit.tr("Not every teacher has a time that fits. You can join their waiting lists below.")
+        let other: Evening? = evenings.dropFirst().first { allowed[0].contains(where: $0.invites) }
         self.init(
             title: evening.title, text: evening.text,
             state: evening.takesBookings(at: visit.now)
                 ? visit.tr("Booking is open through %@.", visit.format.date(evening.deadline))
-                : visit.tr("Booking is over."), isCancelled: evening.isCancelled, done: done,
+                : visit.tr("Booking is over."), isCancelled: evening.isCancelled,
+            remaining: evening.isCancelled ? other?.address : nil, done: done,
             warning: form.errors.messages.values.min() ?? (outcome == .partly ? partly : nil),
             booking: books && !evening.isCancelled
                 ? try EveningBooking(

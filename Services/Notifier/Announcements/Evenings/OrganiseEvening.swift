@@ -19,9 +19,35 @@ struct OrganiseEvening: Sendable {
         let id: UUID = .v7(at: visit.now)
         let asking: AskFamilies = asking
         try await database.transaction { tx in
-            try Self.evening(id, from: reader, in: tx).publish(by: asking, at: visit.now, in: tx)
+            let evening: Evening = try Self.evening(id, from: reader, in: tx)
+            try Evening.lock([evening.schoolID], in: tx)
+            let others: [Evening] = try evening.simultaneous(at: visit.now, in: tx)
+            let invited: [ChildRecord] = try evening.pupils(in: tx).filter { pupil in
+                others.contains { $0.invites(pupil) }
+            }
+            guard invited.isEmpty else {
+                let names: String = Set(invited.compactMap(\.className)).sorted().map(\.text).joined(separator: ", ")
+                throw FieldErrors(
+                    Self.inputs.day, visit.tr("Meetings at these hours are already announced for: %@.", names))
+            }
+            try evening.publish(by: asking, at: visit.now, in: tx)
+            try Self.takeOverOffers(of: others, at: evening, in: tx)
         }
         return .seeOther(Routes.address("/notifier/evenings/{evening}", id, query: ["done": "published"]))
+    }
+
+    /// Gives a new evening the rooms, breaks and absences that teachers have set for the same hours.
+    private static func takeOverOffers(of others: [Evening], at evening: Evening, in tx: borrowing Transaction) throws {
+        let said: [EveningOffer] = try EveningOffers(at: others.map(\.id), in: tx).said
+        var offers: [UUID: EveningOffer] = [:]
+        for other in others {
+            for offer in said where offer.eveningID == other.id {
+                let blank: EveningOffer = EveningOffer(eveningID: evening.id, teacher: offer.teacher)
+                let own: EveningOffer = offers[offer.teacher] ?? blank
+                offers[offer.teacher] = own.following(blank, to: offer, of: other, at: evening)
+            }
+        }
+        for offer in offers.values { try offer.save(in: tx) }
     }
 
     private static func evening(_ id: UUID, from reader: FormReader, in tx: borrowing Transaction) throws -> Evening {
@@ -52,12 +78,15 @@ struct OrganiseEvening: Sendable {
         let taught: [UUID] = places == [school] ? own.classes.filter { $0.schoolID == school }.map(\.id) : []
         let audiences: [Audience] =
             people.flatMap { kind in places.map { Audience(kind, $0) } } + taught.map { Audience(.subjectTeachers, $0) }
-        // The text says when, because lists and letters show it without the evening's own fields.
+        // The text says when and for whom, because lists and letters show it without the evening's own fields.
         let when: String = "\(visit.format.longDate(day)), \(begins.text)–\(ends.text)."
+        let names: [String] = own.classes.filter { places.contains($0.id) }.map(\.name.text)
+        let whom: String = names.isEmpty ? "" : " " + visit.tr("For the parents of %@.", names.joined(separator: ", "))
+        let body: String = text ?? visit.tr("Parents book short meetings with teachers in the cabinet.")
         return Evening(
             id: id, schoolID: school, zone: zone, writtenBy: visit.viewer.personID,
             title: title ?? visit.name(of: AnnouncementKind.evening),
-            text: when + "\n" + (text ?? visit.tr("Parents book short meetings with teachers in the cabinet.")),
+            text: "\(when)\(whom)\n\(body)",
             audiences: Set(audiences), day: day, hours: start..<end, slotMinutes: slot, walkMinutes: walk,
             meetingsPerFamily: limit, closesAt: min(end, zone.start(of: (deadline ?? max(today, day - 1)) + 1)))
     }
@@ -83,7 +112,7 @@ struct OrganiseEvening: Sendable {
         return page
     }
 
-    /// Stores what a teacher offers, and tells each family whose slot he has taken away.
+    /// Stores what a teacher offers, at this evening and at those of other classes at the same hours.
     func offer(_ visit: Visit) async throws -> Answer {
         let id: UUID = try visit.uuid("evening")
         let teacher: UUID = visit.viewer.personID
@@ -103,21 +132,36 @@ struct OrganiseEvening: Sendable {
             }
             let offer: EveningOffer = EveningOffer(
                 eveningID: id, teacher: teacher, room: room, closedSlots: closed, isAway: isAway)
-            try offer.save(in: tx)
-            let lost: [EveningMeeting] = try EveningMeeting.standing(
-                with: [teacher], orAbout: [], onDayOf: evening, at: visit.now, in: tx
-            ).filter { $0.eveningID == id && $0.slot.upperBound > visit.now && !offer.offers($0.slot) }
-            try EveningMeeting.cancel(lost, in: tx)
-            for meeting in lost where meeting.heldUntil == nil {
-                try messages.tell(lost: meeting, at: evening, from: teacher, now: visit.now, in: tx)
-            }
-            for wait in try EveningWait.all(at: [id], in: tx) where isAway && wait.pair.teacher == teacher {
-                try wait.end(in: tx)
-                try EveningMeeting.reopen(id, for: wait.pair.child, in: tx)
+            let others: [Evening] = try evening.simultaneous(at: visit.now, in: tx)
+            let before: EveningOffers = try EveningOffers(at: [id] + others.map(\.id), in: tx)
+            try Self.apply(offer, at: evening, messages, now: visit.now, in: tx)
+            for other in others {
+                let same: EveningOffer = before.of(teacher, at: other.id)
+                    .following(before.of(teacher, at: id), to: offer, of: evening, at: other)
+                try Self.apply(same, at: other, messages, now: visit.now, in: tx)
             }
             try SettleEvenings.settle(evening.schoolID, messages, at: visit.now, in: tx)
         }
         return .seeOther(Routes.address("/notifier/evenings/{evening}/list", id, query: ["saved": 1]))
+    }
+
+    /// Stores an offer, and tells each family whose slot it takes away.
+    private static func apply(
+        _ offer: EveningOffer, at evening: Evening, _ messages: EveningMessages, now: Date, in tx: borrowing Transaction
+    ) throws {
+        try offer.save(in: tx)
+        let lost: [EveningMeeting] = try EveningMeeting.standing(
+            with: [offer.teacher], orAbout: [], onDayOf: evening, at: now, in: tx
+        ).filter { $0.eveningID == evening.id && $0.slot.upperBound > now && !offer.offers($0.slot) }
+        try EveningMeeting.cancel(lost, in: tx)
+        for meeting in lost where meeting.heldUntil == nil {
+            try messages.tell(lost: meeting, at: evening, from: offer.teacher, now: now, in: tx)
+        }
+        guard offer.isAway else { return }
+        for wait in try EveningWait.all(at: [evening.id], in: tx) where wait.pair.teacher == offer.teacher {
+            try wait.end(in: tx)
+            try EveningMeeting.reopen(evening.id, for: wait.pair.child, in: tx)
+        }
     }
 
     func remind(_ visit: Visit) async throws -> Answer {

@@ -70,7 +70,8 @@ struct SettleEvenings: RepeatedWork {
             gone.contains($0.pair.child) || !staff.isEmpty && !staff.contains($0.pair.teacher)
         }
         try EveningMeeting.cancel(freed, in: tx)
-        for meeting in freed where !gone.contains(meeting.pair.child) && meeting.slot.lowerBound > now {
+        let left: Set<UUID> = Set(children.filter { $0.hasLeft || $0.schoolID != evening.schoolID }.map(\.id))
+        for meeting in freed where !left.contains(meeting.pair.child) && meeting.slot.lowerBound > now {
             try messages.tell(lost: meeting, at: evening, from: evening.writtenBy, now: now, in: tx)
         }
         return freed.count

@@ -27,11 +27,16 @@ extension WriteEveningPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let inputs: EveningInputs = OrganiseEvening.inputs
-        let places: AnnouncementPlaces = try await database.read { try AnnouncementPlaces(of: visit.viewer, in: $0) }
+        let (places, days): (AnnouncementPlaces, SchoolDays) = try await database.read { tx in
+            let places: AnnouncementPlaces = try AnnouncementPlaces(of: visit.viewer, in: tx)
+            guard let school = places.classes.first?.schoolID else { return (places, SchoolDays()) }
+            return (places, try Directory.schoolDays(of: school, in: tx))
+        }
         let chosen: [UUID] = form.reader?[inputs.classes] ?? []
         let only: ClassRecord? = places.classes.count == 1 && places.schools.isEmpty ? places.classes.first : nil
-        // In a week, or on the Monday after if that is a weekend.
-        let day: Day = visit.today + (visit.today.weekday > 5 ? 15 - visit.today.weekday : 7)
+        // The first school day from Monday to Friday that is at least a week ahead.
+        let coming: [Day] = (7...366).map { visit.today + $0 }
+        let day: Day = coming.first { $0.weekday <= 5 && days.isSchoolDay($0, for: only?.id) } ?? coming[0]
         let further: [Field] = [
             form.field(inputs.slotMinutes), form.field(inputs.walkMinutes), form.field(inputs.meetingsPerFamily),
             form.field(inputs.deadline), form.field(inputs.headline, visit.name(of: AnnouncementKind.evening)),
