@@ -13,6 +13,8 @@ struct Absence: Sendable, Equatable {
     let until: TimeOfDay?
     /// Whether the note was withdrawn or changed after ordering closed, so that the child comes but has no meal.
     var isTakenBack = false
+    /// Whether a trip has taken the meal off the order.
+    var cancelsForTrip: Bool { isTrip && isInTime == true && !isTakenBack }
     var isTrip: Bool = false
 
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Absence] {

@@ -11,6 +11,8 @@ struct MealsOfToday: Encodable, Sendable {
         let dishes: String
         /// Whether it is only on the menu: neither ordered nor bought.
         let isUnordered: Bool
+        /// Whether a trip has cancelled it, so that the family has nothing to order.
+        var isCancelled: Bool = false
     }
 
     let meals: [Meal]
@@ -37,7 +39,10 @@ struct MealsOfToday: Encodable, Sendable {
             return try Places(of: [child], school: child.schoolID, on: day, in: tx).all
         }
         let meals: [Meal] = own.map { place in
-            Meal(place.served, isUnordered: !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil, visit)
+            let isUnordered: Bool = !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil
+            var meal: Meal = Meal(place.served, isUnordered: isUnordered, visit)
+            meal.isCancelled = place.absence?.cancelsForTrip == true
+            return meal
         }
         return fragment(meals, of: id, on: day, visit, pages)
     }

@@ -77,6 +77,12 @@ struct Places: Sendable {
     /// The classes that have pupils on this day; a change of year opens classes and leaves some empty.
     var attendedClasses: Set<UUID> { Set(all.compactMap { $0.schoolClass?.id }).union(unserved.compactMap(\.classID)) }
 
+    /// The classes whose pupils are all away, at least one of them on a trip: no request is awaited from them.
+    var classesOnTrip: Set<UUID> {
+        let going: [UUID] = all.filter { $0.absence?.cancelsForTrip == true }.compactMap { $0.schoolClass?.id }
+        return Set(going).subtracting(all.filter { $0.absence?.isInTime != true }.compactMap { $0.schoolClass?.id })
+    }
+
     func of(_ meal: MealKind) -> [Place] { all.filter { $0.meal == meal } }
 
     /// Reads the places of the pupils who were in a class on a day.

@@ -66,6 +66,8 @@ struct Portions: Encodable, Sendable, Equatable {
     let hasPortions: Bool
     /// Classes that have ordered nothing.
     let silent: String?
+    /// Classes that eat nothing because of a trip.
+    let onTrip: String?
     let nothing: StateBlock
 }
 
@@ -121,7 +123,9 @@ extension Portions {
         }
         hasSpecials = !specials.isEmpty
         hasPortions = !meals.isEmpty
-        let attended = places.attendedClasses
+        let away: Set<UUID> = places.classesOnTrip
+        onTrip = away.isEmpty ? nil : records.filter { away.contains($0.id) }.map(\.name.text).joined(separator: ", ")
+        let attended = places.attendedClasses.subtracting(away)
         let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
         let quiet = awaited.filter { byClass[$0.id] == nil }.map(\.name.text)
         silent = quiet.isEmpty || places.all.isEmpty ? nil : quiet.joined(separator: ", ")

@@ -64,7 +64,7 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             ? visit.trn(all[first].ordered, "lunch is ordered", "lunches are ordered")
             : visit.trn(all.first?.ordered ?? 0, "portion is ordered", "portions are ordered")
         classes = records.compactMap { record in byClass[record.id].map { ClassRow(name: record.name.text, counts: counts($0)) } }
-        let attended = places.attendedClasses
+        let attended = places.attendedClasses.subtracting(places.classesOnTrip)
         let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
         let silent = awaited.filter { byClass[$0.id]?.contains(where: \.isOrdered) != true }
         let others = all.indices.filter { $0 != first || all[$0].eaten > 0 }.map { all[$0] }.map {

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
@@ -36,6 +37,21 @@ import Testing
             PagesTests.isWhole(page)
             #expect(page.body.contains("<b>1</b> (0)") && page.body.contains("3\u{a0}«Б»") && !page.body.contains("Маша"))
             #expect(try await cook.get(address).status == .notFound)
+
+            // A class that is on a trip has not forgotten to order, nor has the family.
+            let place: TripPlaceChanged = TripPlaceChanged(
+                placeID: .v7(), version: 1, tripID: .v7(), schoolID: canteen.school, personID: canteen.masha,
+                title: "Поход", destination: "", from: canteen.today, until: canteen.today, leavesAt: .midnight,
+                returnsAt: .midnight, owed: .zero, cancelsMeals: true, leaderID: person, at: canteen.morning,
+                ended: false)
+            try await canteen.database.transaction {
+                try WhenChildIsAway.react(toTrip: Received(place), in: $0, canteen.outbox, at: canteen.morning)
+            }
+            #expect(try await head.get(address + "/line").body.contains("Нет заявки от 7\u{a0}«А»."))
+            let portions: String = try await cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body
+            #expect(portions.contains("без питания: 3") && portions.contains("Нет заявки: 7"))
+            let short: String = "/canteen/children/\(canteen.masha.text)/meals-in-short?day=\(canteen.today)"
+            #expect(try await counter.mother().get(short).body.contains("Обед</a> отменён."))
         }
     }
 
