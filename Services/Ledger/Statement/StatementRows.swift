@@ -85,6 +85,7 @@ struct StatementRows {
         return switch line.happening {
         case .charge(let purchase), .subsidised(let purchase): goods(purchase)
         case .reversal(let purchase): visit.tr("Given back: %@", goods(purchase))
+        case .refund(.service, askedBy: nil): visit.tr("Given back: %@", goods(.service))
         case .refund(let purchase, _): visit.tr("Refund: %@", goods(purchase))
         case .topUp(.cashDesk): visit.tr("Top-up at the cash desk")
         case .topUp(.bankCard) where line.what == TopUp.sbp: visit.tr("Top-up through SBP")

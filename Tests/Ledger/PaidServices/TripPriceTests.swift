@@ -139,6 +139,7 @@ import Testing
             try await moveOrClose(school.masha, to: school.school, version: 2, ended: true)
             try await hear(place(id, of: school.masha, version: 2, owed: 0))
             #expect(try await school.account(school.masha)?.balance == .roubles(500))
+            #expect(try await mother.get("\(child)/statement").body.contains("Возврат: Планетарий"))
             #expect(try await payment(id) == [.zero, .zero])
 
             // A leaver's unpaid trip is a debt, and once written off it is not owed anew.
