@@ -44,6 +44,7 @@ import Testing
             try await hear(1, on: friday)
             let book = try await biologist.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body
             #expect(book.contains("value=\"у/п\"") && book.contains("Планетарий"))
+            #expect(try await biologist.get(school.lesson + "/keypad").body.contains("В поездке:"))
             #expect(try await biologist.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
             #expect(try await register() == ["excused valid"])
             try await hear(3, on: friday, ended: true)

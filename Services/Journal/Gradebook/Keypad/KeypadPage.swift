@@ -220,9 +220,16 @@ extension KeypadPage {
                     guard let surname = pupil.name?.surname else { return pupil.pupilCode }
                     return all.count { $0.name?.surname == surname } > 1 ? pupil.listedName : surname
                 }.joined(separator: ", ")
+                let listed: String = away.count > shownNames ? visit.tr("%@ and %@ more", names, away.count - shownNames) : names
+                let going: Int = away.count { lesson.notes.byPupil[$0.id]?.trip != nil }
+                if going > 0 {
+                    return Strip(
+                        text: going == away.count ? visit.tr("On a trip:") : visit.tr("On a trip or not at school:"),
+                        names: listed, key: "absent", button: visit.tr("Mark their absence"))
+                }
                 return Strip(
                     text: hints.isGateInUse ? visit.tr("Have not entered the school:") : visit.tr("Away by their parents' note:"),
-                    names: away.count > shownNames ? visit.tr("%@ and %@ more", names, away.count - shownNames) : names, key: "absent",
+                    names: listed, key: "absent",
                     button: away.contains { lesson.notes.byPupil[$0.id] == nil } ? visit.tr("Mark them «н»") : visit.tr("Mark by the notes")
                 )
             }
