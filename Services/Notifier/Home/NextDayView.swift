@@ -16,7 +16,7 @@ struct NextDayView: Encodable, Sendable {
     let name: String?
     let date: String
     let hours: String
-    /// Says that a note of absence covers the day.
+    /// Says that a note of absence covers the day, or a trip some of its lessons.
     let excused: String?
     let changes: [String]
     /// The trips and booked meetings of that day.
@@ -38,7 +38,15 @@ struct NextDayView: Encodable, Sendable {
         name = day.sharing.isPupil ? nil : day.name
         date = words.format.date(next.day)
         hours = told.prefix(1).uppercased() + told.dropFirst()
-        excused = next.isExcused ? words.tr("There is a note of absence for this day") : nil
+        let missesLessons: Bool = day.outingsAtHome.filter { $0.kind == .trip }.contains { trip in
+            next.timetable.contains {
+                day.zone.date(next.day, $0.startsAt) < trip.ends && trip.begins < day.zone.date(next.day, $0.endsAt)
+            }
+        }
+        excused =
+            next.isExcused
+            ? words.tr("There is a note of absence for this day")
+            : missesLessons ? words.tr("Lessons during the trip are excused") : nil
         changes = words.changes(in: day.comes)
         outings = day.outingsAtHome.filter { $0.touches(next.day, in: day.zone) }.map {
             AheadView.Line(names: nil, text: words.lineOfDay($0), address: day.address(of: $0))

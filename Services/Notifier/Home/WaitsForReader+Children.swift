@@ -53,6 +53,14 @@ extension WaitsForReader {
                 note, words.tr("%@ short", words.format.money(shortfall)),
                 when.map { words.tr("for meals %@", $0) } ?? words.tr("for a day’s meals"))
         }
+        let unpaid: [Outing] = day.outingsAtHome.filter { $0.unpaid > .zero }
+        let lacking: Money = unpaid.map(\.unpaid).total - free
+        if !unpaid.isEmpty, lacking > .zero {
+            let headline: String = words.tr("the trip is not paid")
+            let titles: String = unpaid.map(\.title).joined(separator: ", ")
+            let detail: String = "\(titles): " + words.tr("%@ short", words.format.money(lacking))
+            return waits("\(headline). \(detail)", headline, detail)
+        }
         guard let below, free < below else { return nil }
         let left = words.format.money(free)
         let named = words.format.money(below)

@@ -66,8 +66,10 @@ struct TripClass: Sendable {
         let browser: Browser
 
         @discardableResult
-        func say(_ isYes: Bool, terms: Int = 1, isWarned: Bool = false) async throws -> HTTPResponse.Status {
-            let form = [("answer", isYes ? "yes" : "no"), ("terms", "\(terms)"), ("phone", "+7 916 000-11-22")]
+        func say(
+            _ isYes: Bool, terms: Int = 1, isWarned: Bool = false, phone: String = "+7 916 000-11-22"
+        ) async throws -> HTTPResponse.Status {
+            let form = [("answer", isYes ? "yes" : "no"), ("terms", "\(terms)"), ("phone", phone)]
             return try await browser.post(
                 "/notifier/children/\(child.text)/trips/\(trip.text)/answer",
                 form + (isWarned ? [("warned", "yes")] : [])

@@ -148,6 +148,60 @@ import Testing
         }
     }
 
+    @Test("PO-1: the form's defaults hold no digit of a price, demand no telephone, and keep the deadline with the day")
+    func defaults() async throws {
+        try await TalkingSchool(seed: 6403).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            func value(_ field: String, at address: String) async throws -> String? {
+                (try await trip.teacher.json(address)[field] as? [String: Any])?["value"] as? String
+            }
+            #expect(try await value("price", at: "/notifier/trips/new") == "")
+            #expect(try await value("deadline", at: "\(trip.address)/edit") == "")
+            #expect(try await trip.teacher.json("/notifier/trips/new")["asksContact"] as? Bool == false)
+            let mother: TripClass.Adult = try await trip.adult(of: trip.school.pupil(0).id)
+            #expect(try await mother.say(true, phone: "") == .unprocessableContent)
+            let day: String = (trip.school.today + 10).iso
+            try await trip.teacher.post(trip.address, TripClass.form(["deadline": day]).filter { $0.0 != "contact" })
+            #expect(try await mother.say(true, phone: "мама") == .unprocessableContent)
+            #expect(try await mother.say(true, phone: "") == .seeOther)
+            #expect(try await trip.teacher.get(trip.address).body.contains("телефон не указан"))
+            #expect(try await value("deadline", at: "\(trip.address)/edit") == day)
+            #expect(try await mother.browser.get(trip.address).body.contains(", 9:00 включительно"))
+        }
+    }
+
+    @Test("PO-3: a parent who agreed is told of the other's no, of a move, and of what has changed")
+    func letters() async throws {
+        try await TalkingSchool(seed: 6404).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let child: UUID = trip.school.pupil(0).id
+            let mother: TripClass.Adult = try await trip.adult(of: child)
+            let father: TripClass.Adult = try await trip.adult(of: child)
+            try await trip.school.database.execute(
+                """
+                insert into contact (person_id, email, email_confirmed, language, version)
+                select id, id || '@example.org', true, 'ru', 1 from unnest(\([mother.id, father.id])::uuid[]) as id
+                """)
+            func told(_ words: String) async throws -> Set<UUID> {
+                let people: [UUID] = try await trip.school.database.rows(
+                    "select person_id from letter l where state = 'waiting' and strpos(l::text, \(words)) > 0",
+                    as: UUID.self)
+                return Set(people).intersection([mother.id, father.id])
+            }
+            try await mother.say(true)
+            try await father.say(false)
+            #expect(try await told("поступил отказ") == [mother.id])
+            try await father.say(true)
+            try await trip.teacher.post(trip.address, TripClass.form(["price": "500"]))
+            #expect(try await told("не участвует").isEmpty)
+            #expect(try await told("Изменилась стоимость.").count == 2)
+            try await mother.say(true, terms: 2)
+            try await trip.place(child, inClass: 1, version: 9)
+            try await trip.follow()
+            #expect(try await told("больше не учится").count == 2)
+        }
+    }
+
     /// One child, by the rules as parents would state them.
     private struct Model {
         /// By parent; 2 is the paper.

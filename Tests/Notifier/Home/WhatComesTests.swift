@@ -155,14 +155,26 @@ import Web
                 values (\(evening), \(evening), \(UUID.v7()), \(school.masha), \(meets), \(meets + 600))
                 """)
         }
+        let account: AccountState = AccountState(
+            accountID: .v7(), version: 9, personID: school.masha, schoolID: school.school, accountNumber: "0000000001",
+            balance: Money(roubles: 400), dailyLimit: nil, spentToday: .zero, day: friday, isOpen: true)
+        let payment: TripPaymentChanged = TripPaymentChanged(
+            placeID: school.masha, version: 1, personID: school.masha, paid: .zero, unpaid: Money(roubles: 450),
+            at: at(friday, 9))
+        try await school.database.transaction { tx in
+            try NotifierHearings.remember(accounts: [(account, 9)], in: tx)
+            try TripPayment.remember(Received(payment), in: tx)
+        }
         let line: String = "8:00–14:00 — В мире звёзд (Планетарий)"
         let noon: String = try await home(school.mother, at: at(friday, 12))
         #expect(noon.contains(/Маша\.<\/b> <a href="[^"]+">Понедельник, 23 ноября, 8:00–14:00/))
         #expect(noon.contains("Вторник, 24 ноября, 18:00–18:10 — Вечер встреч"))
+        #expect(noon.contains("поездка не оплачена") && noon.contains(/В мире звёзд: \D+50\s₽/))
         let eve: String = try await home(school.mother, at: at(monday - 1, 18))
         #expect(eve.ranges(of: line).count == 1 && eve.contains(">" + line))
+        #expect(eve.ranges(of: "освобождены от уроков").count == 1)
         let own: String = try await home(school.masha, at: at(friday, 11))
-        #expect(own.contains(line) && !own.contains("Вечер встреч"))
+        #expect(own.contains(line) && !own.contains("Вечер встреч") && !own.contains("не оплачена"))
         let away: String = try await home(school.mother, at: at(monday, 10))
         #expect(away.contains("мероприятие с классом до 14:00"))
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)

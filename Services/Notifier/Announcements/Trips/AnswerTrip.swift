@@ -27,8 +27,9 @@ struct AnswerTrip: Sendable {
             if let refusal = Self.refusal(of: isYes, reader, trip, consent) {
                 throw FieldErrors(Self.inputs.isYes, refusal)
             }
-            if isYes, trip.plan.asksContact {
-                guard let contact = reader[Self.inputs.contact] else {
+            if isYes {
+                let contact: String? = try reader.read(Self.inputs.contact)
+                if contact == nil, trip.plan.asksContact {
                     throw FieldErrors(Self.inputs.contact, visit.tr("Write a number like +7 916 123-45-67."))
                 }
                 try TripContact.give(contact, for: childID, on: id, by: parent, at: visit.now, in: tx)

@@ -14,15 +14,34 @@ struct TripPlan: Sendable, Equatable {
     let returnsAt: TimeOfDay
     let price: Money
     let cancelsMeals: Bool
+    /// Whether a parent's yes needs a telephone; otherwise he may leave it out.
     let asksContact: Bool
     let notes: String
     let consent: String
 
-    /// Whether the answers that were given to `earlier` no longer count (PO-3).
-    func asksAgain(after earlier: TripPlan) -> Bool {
-        from != earlier.from || until != earlier.until || price != earlier.price
-            || destination.lowercased() != earlier.destination.lowercased()
+    /// A change after which the parents are asked again.
+    enum Change: Sendable {
+        case date, place, price
+
+        func sentence(_ words: Words) -> String {
+            switch self {
+            case .date: words.tr("The date has changed.")
+            case .place: words.tr("The place has changed.")
+            case .price: words.tr("The price has changed.")
+            }
+        }
     }
+
+    func changes(after earlier: TripPlan) -> [Change] {
+        var changes: [Change] = []
+        if from != earlier.from || until != earlier.until { changes.append(.date) }
+        if destination.lowercased() != earlier.destination.lowercased() { changes.append(.place) }
+        if price != earlier.price { changes.append(.price) }
+        return changes
+    }
+
+    /// Whether the answers that were given to `earlier` no longer count (PO-3).
+    func asksAgain(after earlier: TripPlan) -> Bool { !changes(after: earlier).isEmpty }
 
     /// «Пятница, 20 ноября, 9:00–14:00», or «20 ноября, 9:00 — 22 ноября, 18:00».
     func when(_ format: Format) -> String {
@@ -83,6 +102,11 @@ struct Trip: Sendable {
     var isCancelled: Bool { question.isCancelled }
     /// The last day for answers.
     var deadline: Day { zone.day(of: question.closesAt - 1) }
+
+    /// «18 ноября», or «20 ноября, 9:00» where the answers close with the start.
+    func closing(_ format: Format) -> String {
+        format.date(deadline) + (deadline == plan.from ? ", \(plan.leavesAt.text)" : "")
+    }
 
     func hasBegun(at now: Date) -> Bool { zone.date(plan.from, plan.leavesAt) <= now }
 

@@ -27,7 +27,7 @@ struct TripAnswersView: Encodable, Sendable {
         let address: String
         let pupil: Field
         let verdict: Field
-        let contact: Field?
+        let contact: Field
         let warning: String?
         let isUnfolded: Bool
     }
@@ -53,14 +53,15 @@ extension TripAnswersView {
         let trip: Trip = roll.trip
         let price: Money = trip.plan.price
         let owing: Int = roll.pupils.count { $0.consent.owed(for: trip) > .zero }
-        let paid: Money = roll.pupils.compactMap(\.payment?.paid).total
+        // What is on its way back to a family is not counted.
+        let paid: Money = roll.pupils.map { min($0.payment?.paid ?? .zero, $0.consent.owed(for: trip)) }.total
         let mayRemind: Bool =
             roll.staff.leads && trip.question.mayRemind(at: visit.now) && !trip.announcement.isWithdrawn
         let prints: Bool = !trip.isCancelled && !roll.pupils.isEmpty
         self.init(
             total: roll.pupils.count, shares: Self.shares(of: roll, visit),
             sum: owing > 0 ? "\(owing) × \(visit.format.money(price)) = \(visit.format.money(price * owing))" : nil,
-            paid: owing > 0 || paid > .zero ? visit.tr("paid so far: %@", visit.format.money(paid)) : nil,
+            paid: owing > 0 ? visit.tr("paid so far: %@", visit.format.money(paid)) : nil,
             reminder: mayRemind && !roll.pupils(.silent).isEmpty
                 ? Routes.address("/notifier/trips/{trip}/reminder", trip.id) : nil,
             reminded: trip.question.remindedAt.map {
@@ -96,11 +97,12 @@ extension TripAnswersView {
         let owed: Money = pupil.consent.owed(for: roll.trip)
         let paid: Money = pupil.payment?.paid ?? .zero
         let signature: String? = pupil.consent.deciding.map { visit.signature(of: $0, on: roll.trip, roll.people) }
+        let contact: String =
+            pupil.contacts.isEmpty ? visit.tr("no telephone was given") : pupil.contacts.joined(separator: "; ")
         return Row(
             name: pupil.name,
             note: pupil.consent.isWithdrawnLate ? signature.map { visit.tr("after the deadline: %@", $0) } : signature,
-            contact: pupil.consent.standing == .agreed && !pupil.contacts.isEmpty
-                ? pupil.contacts.joined(separator: "; ") : nil,
+            contact: pupil.consent.standing == .agreed ? contact : nil,
             unpaid: paid < owed ? visit.tr("%@ not paid", visit.format.money(owed - paid)) : nil,
             isPaid: owed > .zero && paid >= owed)
     }
@@ -120,7 +122,7 @@ extension TripAnswersView {
             address: Routes.address("/notifier/trips/{trip}/paper", trip.id),
             pupil: form.field(inputs.pupil, among: pupils.map { (value: $0.record.id, title: $0.name) }, blank: "—"),
             verdict: form.field(inputs.verdict, among: verdicts),
-            contact: trip.plan.asksContact ? form.field(inputs.contact) : nil,
+            contact: form.field(inputs.contact),
             warning: trip.plan.price > .zero
                 ? visit.tr(
                     "A consent charges %@ to the child's account. After the deadline a refusal does not return it.",

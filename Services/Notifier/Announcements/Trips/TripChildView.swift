@@ -34,7 +34,7 @@ struct TripFamily: Sendable {
         if trip.terms > 1 || trip.plan.price > .zero, children.contains(where: \.seesMoney) {
             payments = try TripPayment.all(of: trip.id, in: tx)
         }
-        if trip.plan.asksContact, children.contains(where: \.mayAnswer) {
+        if children.contains(where: \.mayAnswer) {
             contacts = try TripContact.offered(to: viewer.personID, for: own.map(\.id), on: trip.id, in: tx)
         }
         let answerers: [UUID] = consents.values.flatMap(\.voices).map(\.answeredBy)
@@ -137,9 +137,9 @@ extension TripChildView.Buttons {
         let goes: Bool = child.consent.standing == .agreed
         guard isOpen || goes else { return nil }
         let offersYes: Bool = isOpen && own != true
-        let takesContact: Bool = trip.plan.asksContact && (offersYes || own == true)
+        let takesContact: Bool = offersYes || own == true
         let price: String = visit.format.money(trip.plan.price)
-        let deadline: String = visit.format.date(trip.deadline)
+        let deadline: String = trip.closing(visit.format)
         let money: String =
             isOpen
             ? visit.tr(

@@ -3,9 +3,15 @@ import Postgres
 
 /// Whom to ring during a trip. The staff see only what was given for it, never a profile's telephone (ID-11).
 enum TripContact {
+    /// - Parameter contact: nil takes back what this person gave.
     static func give(
-        _ contact: String, for child: UUID, on trip: UUID, by person: UUID, at now: Date, in tx: borrowing Transaction
+        _ contact: String?, for child: UUID, on trip: UUID, by person: UUID, at now: Date, in tx: borrowing Transaction
     ) throws {
+        guard let contact else {
+            try tx.execute(
+                "delete from trip_contact where trip_id = \(trip) and child_id = \(child) and person_id = \(person)")
+            return
+        }
         try tx.execute(
             """
             insert into trip_contact (trip_id, child_id, person_id, contact, given_at)
@@ -34,8 +40,8 @@ enum TripContact {
         let rows: [(UUID, String?)] = try tx.rows(
             """
             select child, coalesce(
-                (select contact from trip_contact where person_id = \(parent) and child_id = child
-                order by trip_id = \(trip) desc, given_at desc limit 1),
+                (select contact from trip_contact where person_id = \(parent)
+                order by child_id = child desc, trip_id = \(trip) desc, given_at desc limit 1),
                 (select phone from contact where person_id = \(parent)))
             from unnest(\(children)::uuid[]) as child
             """, as: UUID.self, String?.self)

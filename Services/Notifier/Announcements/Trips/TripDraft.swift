@@ -13,20 +13,23 @@ struct TripDraft: Sendable {
     /// So many days before a trip the answers close, unless the teacher names a day.
     private static let usualLead: Int = 2
 
+    static func usualDeadline(before from: Day, today: Day) -> Day { min(from, max(today, from - usualLead)) }
+
     /// - Throws: `FieldErrors`.
     init(_ reader: FormReader, at school: SchoolRecord, changing before: Trip?) throws {
         let inputs: TripInputs = WriteTrip.inputs
         let visit: Visit = reader.visit
-        let (title, destination, from, until, leavesAt, returnsAt, named, price, notes, consent) = try reader.read(
+        let (title, destination, from, until, leavesAt, returnsAt, named, sum, notes, consent) = try reader.read(
             inputs.headline, inputs.destination, inputs.from, inputs.until, inputs.leavesAt, inputs.returnsAt,
             inputs.deadline, inputs.price, inputs.notes, inputs.consent)
+        let price: Money = sum ?? .zero
         let modules = ConnectedModules(school.modules)
         let plan = TripPlan(
             destination: destination, from: from, until: until ?? from, leavesAt: leavesAt, returnsAt: returnsAt,
             price: price, cancelsMeals: reader.has(inputs.cancelsMeals), asksContact: reader.has(inputs.asksContact),
             notes: notes, consent: consent ?? visit.readyConsent)
         let today: Day = school.zone.day(of: visit.now)
-        let deadline: Day = named ?? min(from, max(today, from - Self.usualLead))
+        let deadline: Day = named ?? Self.usualDeadline(before: from, today: today)
         let beginsAt: Date = school.zone.date(from, leavesAt)
         let isAsked: Bool = before.map { plan.asksAgain(after: $0.plan) } ?? true
         var errors = FieldErrors()

@@ -15,10 +15,10 @@ struct TripInputs: Inputs {
     let leavesAt: Input<TimeOfDay> = Input.time("leaves", .tr("We set out at"))
     let returnsAt: Input<TimeOfDay> = Input.time("returns", .tr("We are back at"))
     let deadline: Input<Day?> = Input.day("deadline", .tr("Last day for answers")).optional
-    let price: Input<Money> = Input.sum(
+    let price: Input<Money?> = Input.sum(
         "price", .tr("Price for one pupil"), in: Money.zero...Money(roubles: 100_000),
         hint: .tr("Empty if it is free. It is charged to the child's account after the parents' consent.")
-    ).or(.zero)
+    ).optional
     let cancelsMeals: Input<Bool> = .box("meals")
     let asksContact: Input<Bool> = .box("contact")
     let notes: Input<String> = Input.text(

@@ -90,7 +90,7 @@ extension TripPage {
                 : trip.announcement.isWithdrawn ? visit.tr("It was taken back: nobody else sees it.") : nil,
             when: trip.plan.when(visit.format), destination: trip.plan.destination,
             price: seesPrice ? price > .zero ? visit.format.money(price) : visit.tr("free of charge") : nil,
-            deadline: visit.viewer.isPupil ? nil : visit.format.date(trip.deadline),
+            deadline: visit.viewer.isPupil ? nil : trip.closing(visit.format),
             cancelsMeals: trip.plan.cancelsMeals && !trip.isCancelled, notes: trip.plan.notes, terms: trip.terms,
             children: read.family.children.map {
                 TripChildView($0, of: read.family, on: trip, $0.record.id == refused ? sent : fresh)

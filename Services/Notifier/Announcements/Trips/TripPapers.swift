@@ -42,24 +42,28 @@ struct TripPapers: Sendable {
         let given: TripAnswer? = pupil.consent.deciding
         let line: String = String(repeating: "_", count: 32)
         let price: String = plan.price > .zero ? visit.format.money(plan.price) : visit.tr("free of charge")
-        var blocks: [Paper.Block] = facts + [.fact(visit.tr("Price for one pupil"), .text(price))]
+        var blocks: [Paper.Block] = facts(of: [pupil]) + [.fact(visit.tr("Price for one pupil"), .text(price))]
+        if given == nil { blocks.append(.fact(visit.tr("Answer by"), .text(trip.closing(visit.format)))) }
+        blocks += plan.notes.textLines.filter { !$0.isEmpty }.map { .text($0) }
+        if plan.cancelsMeals {
+            blocks.append(.text(visit.tr("School meals of these days are cancelled for those who go.")))
+        }
         blocks.append(.text(given?.consent ?? plan.consent))
         if plan.price > .zero {
             blocks.append(
                 .text(
                     visit.tr(
                         "A consent costs %@ from the child's account. Withdraw it by %@, and it returns; later it stays owed.",
-                        price, visit.format.date(trip.deadline))))
+                        price, trip.closing(visit.format))))
         }
         if let given {
             blocks.append(.text(visit.tr("Consent: %@", visit.signature(of: given, on: trip, roll.people))))
         } else {
             blocks.append(.text(visit.tr("Underline one: I give my consent / I refuse")))
+            blocks.append(.fact(visit.tr("The parent's full name"), .text(line + line)))
         }
-        if plan.asksContact {
-            let contact: String = pupil.contacts.isEmpty ? line : pupil.contacts.joined(separator: "; ")
-            blocks.append(.fact(visit.tr("Emergency telephone"), .text(contact)))
-        }
+        let contact: String = pupil.contacts.isEmpty ? line : pupil.contacts.joined(separator: "; ")
+        blocks.append(.fact(visit.tr("Emergency telephone"), .text(contact)))
         blocks.append(.fact(visit.tr("Date"), .text(line)))
         let signer: String = given.flatMap { roll.people[$0.answeredBy]?.name.initials } ?? ""
         return Paper.Part(
@@ -82,14 +86,17 @@ struct TripPapers: Sendable {
                 TableColumn(visit.tr("Who consented")), TableColumn(visit.tr("Is with us"), .mark),
             ], rows: rows, repeatedColumns: 2)
         let body: Paper.Block = rows.isEmpty ? .text(visit.tr("Nobody has agreed yet.")) : .table(table)
-        let part = Paper.Part(blocks: facts + [body], signatures: [Paper.Signature(visit.tr("Leader of the group"))])
+        let part = Paper.Part(
+            blocks: facts(of: roll.pupils) + [body], signatures: [Paper.Signature(visit.tr("Leader of the group"))])
         return try await answer(visit.tr("List of those who go"), [part])
     }
 
-    private var facts: [Paper.Block] {
-        [
+    private func facts(of pupils: [TripRoll.Pupil]) -> [Paper.Block] {
+        let classes: [String] = pupils.map(\.record).filter(trip.asks(about:)).compactMap(\.className?.text)
+        return [
             .heading(trip.announcement.title), .fact(visit.tr("When it is"), .text(trip.plan.when(visit.format))),
             .fact(visit.tr("Place"), .text(trip.plan.destination)),
+            .fact(visit.tr("Class"), .text(classes.withoutRepeats.joined(separator: ", "))),
         ]
     }
 

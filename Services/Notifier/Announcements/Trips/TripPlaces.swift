@@ -7,6 +7,8 @@ import Postgres
 /// Keeps the places of a trip equal to its answers, and publishes each change.
 struct TripPlaces: Sendable {
     let outbox: Outbox
+    /// Nil where nobody is to be told, as of a pupil who is erased.
+    var losses: LostTripPlace?
 
     private struct Place: Sendable, Equatable {
         let childID: UUID
@@ -54,6 +56,12 @@ struct TripPlaces: Sendable {
             return isChanged || place != before ? place : nil
         }
         try publish(changed, of: trip.id, at: now, in: tx)
+        // A change or a cancellation of the whole trip has its own letter.
+        if let losses, !isChanged, !trip.isCancelled {
+            for place in changed where known[place.childID]?.goes == !place.goes {
+                try losses.tell(of: place.childID, consents[place.childID] ?? TripConsent(), on: trip, at: now, in: tx)
+            }
+        }
         return changed.count
     }
 

@@ -70,9 +70,11 @@ struct WriteTrip: Sendable {
                 where id = \(id)
                 """)
             if asksAgain {
-                try asking.askAgain(
-                    id, until: draft.closesAt, at: visit.now, note: { $0.tr("Earlier answers no longer count.") },
-                    in: tx)
+                let note: @Sendable (Words) -> String = { words in
+                    let changes: [String] = plan.changes(after: before.plan).map { $0.sentence(words) }
+                    return (changes + [words.tr("Earlier answers no longer count.")]).joined(separator: " ")
+                }
+                try asking.askAgain(id, until: draft.closesAt, at: visit.now, note: note, in: tx)
             } else {
                 try Question.close(id, at: draft.closesAt, in: tx)
             }
@@ -138,10 +140,10 @@ struct WriteTrip: Sendable {
 
 extension WriteTrip {
     init(_ parts: Parts) {
+        let copies: SendCopies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
         self.init(
-            database: parts.database,
-            asking: AskFamilies(copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)),
-            places: TripPlaces(outbox: parts.outbox))
+            database: parts.database, asking: AskFamilies(copies: copies),
+            places: TripPlaces(outbox: parts.outbox, losses: LostTripPlace(copies: copies)))
     }
 }
 

@@ -82,6 +82,11 @@ extension WriteTripPage {
         let plan: TripPlan? = choices.trip?.plan
         let price: Money? = plan.flatMap { $0.price > .zero ? $0.price : nil }
         let until: Day? = plan.flatMap { $0.until > $0.from ? $0.until : nil }
+        // The usual deadline stays empty, so that it follows a new date.
+        let deadline: Day? = choices.trip.flatMap { trip in
+            let usual: Day = TripDraft.usualDeadline(before: trip.plan.from, today: trip.zone.day(of: visit.now))
+            return trip.deadline == usual ? nil : trip.deadline
+        }
         let chosen: [UUID] = form.reader.map { $0[inputs.classes] ?? [] } ?? Array(choices.own.prefix(1))
         let folded: [String] = [inputs.until.name, inputs.notes.name, inputs.consent.name]
         self.init(
@@ -95,12 +100,11 @@ extension WriteTripPage {
             destination: form.field(inputs.destination, plan?.destination), from: form.field(inputs.from, plan?.from),
             leavesAt: form.field(inputs.leavesAt, plan?.leavesAt ?? TimeOfDay(hour: 9, minute: 0)),
             returnsAt: form.field(inputs.returnsAt, plan?.returnsAt ?? TimeOfDay(hour: 14, minute: 0)),
-            deadline: form.field(
-                inputs.deadline, choices.trip?.deadline, hint: visit.tr("If empty: two days before the trip.")),
+            deadline: form.field(inputs.deadline, deadline, hint: visit.tr("If empty: two days before the trip.")),
             price: choices.has(.wallet) || price != nil ? form.field(inputs.price, price) : nil,
             offersMeals: choices.has(.canteen),
             cancelsMeals: form.reader?.has(inputs.cancelsMeals) ?? plan?.cancelsMeals ?? false,
-            asksContact: form.reader?.has(inputs.asksContact) ?? plan?.asksContact ?? true,
+            asksContact: form.reader?.has(inputs.asksContact) ?? plan?.asksContact ?? false,
             until: form.field(inputs.until, until), notes: form.field(inputs.notes, plan?.notes),
             consent: form.field(inputs.consent, plan?.consent ?? visit.readyConsent),
             isUnfolded: until != nil || folded.contains { form.errors[$0] != nil })
