@@ -23,6 +23,42 @@ def test_the_report_card_opens_and_tries_out_marks_on_the_device_alone(visitor, 
     assert asked == []
 
 
+def test_a_report_card_that_lay_open_unfolds_with_the_marks_and_average_of_its_works(visitor, demo, family) -> None:
+    page = visitor("guardian", PHONE).go(f"/journal/children/{family[0]['id']}/results?period={year(demo)}")
+    subject = page.locator("main details").first
+    summary, what_if = subject.locator("summary"), subject.locator("[data-what-if]")
+    marks, fraction = summary.text_content(), what_if.get_attribute("data-what-if")
+    # The page as it was before a mark came.
+    subject.evaluate("""(subject) => {
+        subject.querySelector(".weighed").remove();
+        subject.querySelector(".mean").textContent = "1,00";
+        subject.querySelector("[data-what-if]").dataset.whatIf = "10/10";
+    }""")
+    held = []
+    page.route(re.compile("open="), lambda route: held.append(route))
+    with page.expect_request(re.compile("open=")):
+        summary.click()
+    five = subject.get_by_role("button", name="5", exact=True)
+    five.click()
+    expect(subject.locator("output")).to_have_text("+ 5 → 3,00")
+    held[0].continue_()
+    expect(subject.locator("time").first).to_be_visible()
+    expect(summary).to_have_text(marks)
+    expect(five).to_be_focused()
+    total, weights = map(int, fraction.split("/"))
+    shown = float(subject.locator("output").inner_text().split()[-1].replace(",", "."))
+    assert abs(shown - (total + 50) / (weights + 10)) < 0.01
+
+
+def test_a_folded_report_card_is_printed_with_its_works(visitor, demo, family) -> None:
+    page = visitor("guardian").go(f"/journal/children/{family[0]['id']}/results?period={year(demo)}")
+    printed = page.evaluate("""() => {
+        dispatchEvent(new Event("beforeprint"));
+        return document.querySelectorAll(".subjects [open] .log").length;
+    }""")
+    assert printed == page.locator(".subjects details").count() > 0
+
+
 def test_one_press_leads_to_all_that_happened_to_a_mark(visitor, demo, family):
     """BY-14: when it was given and by whom; the page fits a telephone."""
     page = visitor("guardian", PHONE).go(f"/journal/children/{family[0]['id']}/results?period={year(demo)}")

@@ -426,24 +426,6 @@ for (const book of document.querySelectorAll("[data-grid]")) {
   });
 }
 
-// <p data-what-if="170/40" hidden>: each press adds a mark to the average, here alone; nothing is sent or kept (BY-15).
-for (const place of document.querySelectorAll("[data-what-if]")) {
-  const weight = place.querySelector("select"), result = place.querySelector("output"), added = [];
-  const format = new Intl.NumberFormat(document.documentElement.lang, { minimumFractionDigits: 2 });
-  let [sum, weights] = place.dataset.whatIf.split("/").map(Number);
-  place.hidden = false;
-  place.addEventListener("click", ({ target }) => {
-    if (!target.matches("button")) return;
-    added.push(target.value);
-    sum += target.value * weight.value * 10;
-    weights += weight.value * 10;
-    // Whole numbers until the end, as the page itself reckons: half is up, but never up to the threshold of a better mark.
-    let hundredths = Math.floor((sum * 200 + weights) / (2 * weights));
-    if (place.dataset.thresholds?.split(" ").includes(String(hundredths)) && sum * 100 < hundredths * weights) hundredths -= 1;
-    result.textContent = `+ ${added.join(", ")} → ${format.format(hundredths / 100)}`;
-  });
-}
-
 // <div data-keypad hidden> in a form: digits for fingers, where a terminal has no keyboard; a full field hands over to the next.
 for (const pad of document.querySelectorAll("[data-keypad]")) {
   const fields = [...pad.closest("form").querySelectorAll("input[maxlength]")];

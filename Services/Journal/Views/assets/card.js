@@ -1,8 +1,43 @@
 // The report card comes without its subjects' dates and works. In the place of each stands a link to the card with
 // all of them, which is read once: when a subject is unfolded, or before printing. If that fails, the links stay.
 (() => {
-  const links = () => [...document.querySelectorAll("p[data-works]")];
+  const subjects = document.querySelector(".subjects");
+  const links = () => [...subjects.querySelectorAll("p[data-works]")];
+  const format = new Intl.NumberFormat(document.documentElement.lang, { minimumFractionDigits: 2 });
+  const tried = new Map();
   let isAsked = false;
+
+  // <p data-what-if="170/40" hidden>: each press adds a mark to the average; nothing is sent or kept (BY-15).
+  function showWhatIf(place) {
+    place.hidden = false;
+    const added = tried.get(place);
+    if (!added) return;
+    let [sum, weights] = place.dataset.whatIf.split("/").map(Number);
+    for (const { mark, tenths } of added) {
+      sum += mark * tenths;
+      weights += tenths;
+    }
+    // Whole numbers until the end, as on the server: half is up, but never up to the threshold of a better mark.
+    let hundredths = Math.floor((sum * 200 + weights) / (2 * weights));
+    const isThreshold = place.dataset.thresholds.split(" ").includes(String(hundredths));
+    if (isThreshold && sum * 100 < hundredths * weights) hundredths -= 1;
+    const marks = added.map(({ mark }) => mark).join(", ");
+    place.querySelector("output").textContent = `+ ${marks} → ${format.format(hundredths / 100)}`;
+  }
+
+  // A mark may have come since the page was drawn, so marks and averages are taken together with the works.
+  function take(whole) {
+    if (!links().length || !whole.querySelector(".subjects")) return;
+    const focused = document.activeElement?.closest("p[data-works]")?.parentElement;
+    for (const link of links()) link.remove();
+    for (const part of [".subjects", ".subjects + .muted"]) {
+      const [own, next] = [document.querySelector(part), whole.querySelector(part)];
+      if (own && next) patch(own, next);
+    }
+    subjects.querySelectorAll("[data-what-if]").forEach(showWhatIf);
+    focused?.querySelector("a")?.focus();
+  }
+
   function read(waits) {
     const address = links()[0]?.querySelector("a").href;
     if (!address || (isAsked && !waits)) return;
@@ -12,18 +47,18 @@
     request.setRequestHeader("accept", "text/html");
     request.onloadend = () => {
       isAsked = false;
-      const whole = new DOMParser().parseFromString(request.responseText, "text/html");
-      const lists = [...whole.querySelectorAll("ul[data-works]")];
-      for (const link of links()) {
-        const list = lists.find((one) => one.dataset.works === link.dataset.works);
-        if (!list) continue;
-        const hadFocus = link.contains(document.activeElement);
-        link.replaceWith(list);
-        if (hadFocus) list.parentElement.querySelector("a")?.focus();
-      }
+      take(new DOMParser().parseFromString(request.responseText, "text/html"));
     };
     try { request.send(); } catch { isAsked = false; }
   }
+
+  subjects.querySelectorAll("[data-what-if]").forEach(showWhatIf);
+  subjects.addEventListener("click", ({ target }) => {
+    if (!target.matches("[data-what-if] button")) return;
+    const place = target.closest("[data-what-if]"), tenths = place.querySelector("select").value * 10;
+    tried.set(place, [...(tried.get(place) ?? []), { mark: target.value, tenths }]);
+    showWhatIf(place);
+  });
   for (const link of links()) {
     const fold = link.closest("details");
     fold.addEventListener("toggle", () => { if (fold.open && link.isConnected) read(false); });
