@@ -1,5 +1,6 @@
 """From a mark to the report card, as a mother, a teacher and the deputy head see it."""
 import re
+import subprocess
 
 from conftest import PHONE, fits, mean_it, press, submit
 from playwright.sync_api import expect
@@ -50,13 +51,12 @@ def test_a_report_card_that_lay_open_unfolds_with_the_marks_and_average_of_its_w
     assert abs(shown - (total + 50) / (weights + 10)) < 0.01
 
 
-def test_a_folded_report_card_is_printed_with_its_works(visitor, demo, family) -> None:
+def test_a_folded_report_card_is_printed_with_its_works_in_whole_words(visitor, demo, family) -> None:
     page = visitor("guardian").go(f"/journal/children/{family[0]['id']}/results?period={year(demo)}")
-    printed = page.evaluate("""() => {
-        dispatchEvent(new Event("beforeprint"));
-        return document.querySelectorAll(".subjects [open] .log").length;
-    }""")
-    assert printed == page.locator(".subjects details").count() > 0
+    page.evaluate("document.fonts.ready")
+    printed = subprocess.run(["pdftotext", "-", "-"], input=page.pdf(), capture_output=True, check=True).stdout.decode()
+    for words in ("Табель успеваемости", "Математика", "средний балл", "Работа на уроке"):
+        assert words in printed
 
 
 def test_one_press_leads_to_all_that_happened_to_a_mark(visitor, demo, family):
