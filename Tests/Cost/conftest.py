@@ -1,4 +1,4 @@
-"""Each file of tests gets a school of its own, its pages, and what they cost while it is alone and in its first year."""
+"""One school for all tests, its pages, and what they cost while it is alone and in its first year."""
 
 from __future__ import annotations
 
@@ -18,32 +18,33 @@ from installation import Demo, Installation  # noqa: E402
 
 # isort: split
 import budgets  # noqa: E402
+from earlier_years import keep_first_year  # noqa: E402
 from meter import Bill, Meter, psql  # noqa: E402
-from restarts import restart  # noqa: E402
 from walk import Page, Walk, bills  # noqa: E402
 
 REST_SECONDS = 30
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def demo() -> Iterator[Demo]:
     folder = Path(os.environ.get("ZVONOK_RUN", tempfile.mkdtemp())) / "cost"
-    installation = Installation(RELEASED / "840b9156", folder, int(os.environ.get("ZVONOK_PORTS", "18900")))
+    # All openings of a page must fall on one day, also on a busy machine.
+    installation = Installation(RELEASED / "840b9156", folder, int(os.environ.get("ZVONOK_PORTS", "18900")), begins="22:15")
     yield installation.demo
     installation.end()
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def pages(demo: Demo) -> list[Page]:
     psql(demo, "vacuum analyze")
     return Walk(demo).pages()
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def meter(demo: Demo, pages: list[Page]) -> Meter:
     # The planner reads tables as small as these whole, though it has an index. With dear rows it plans as it would for a city.
     meter = Meter(demo, enable_seqscan="off", cpu_tuple_cost="10", cpu_index_tuple_cost="10")
-    restart(demo)
+    keep_first_year(demo)
     # All openings of an export that takes seconds have these in common, the more of them the busier the machine is.
     resting = meter.bill(lambda: time.sleep(REST_SECONDS), list(demo.facts["services"]))
     meter.unasked = {key for key, cost in resting.items() if cost.statements > 1}
@@ -51,6 +52,6 @@ def meter(demo: Demo, pages: list[Page]) -> Meter:
     return meter
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def alone(demo: Demo, meter: Meter, pages: list[Page]) -> dict[Page, Bill]:
     return bills(demo, meter, pages, is_plausible=budgets.is_kept)

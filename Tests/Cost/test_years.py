@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import budgets
 from earlier_years import add_years
-from meter import Bill, Cost, Meter, total
+from meter import Bill, Cost, Meter, psql, total
 from school import Demo
 from walk import Page, bills
 
@@ -26,7 +26,7 @@ def growth(page: Page, before: Bill, after: Bill) -> str:
 
 def test_a_page_reads_little_more_with_three_earlier_years(demo: Demo, meter: Meter, alone: dict[Page, Bill]) -> None:
     counts = "select " + ", ".join(f"(select count(*) from {table})" for table in DAILY)
-    first = demo.ask(counts)[0]
+    first = psql(demo, f"\\connect first_year\n{counts}").split("|")
     add_years(demo, 3)
     for table, few, many in zip(DAILY, first, demo.ask(counts)[0], strict=True):
         assert int(many) > int(few), f"{table} has no earlier years"

@@ -25,13 +25,13 @@ from stack.supervisor import Supervisor  # noqa: E402
 class Installation:
     """Postgres is filled first, then `deploy/up` starts on it as it does after an upgrade.
 
-    It lives in the last half hour of the day that was kept: what pages say of «today» is a promise as well.
+    It lives at the end of the day that was kept: what pages say of «today» is a promise as well.
     """
 
-    def __init__(self, released: Path, folder: Path, base: int) -> None:
+    def __init__(self, released: Path, folder: Path, base: int, begins: str = "23:30") -> None:
         self.facts = json.loads((released / "school.json").read_text())
         self.layout = Layout(folder, Ports(base))
-        evening = datetime.datetime.fromisoformat(f"{self.facts['days']['day']}T23:30").replace(tzinfo=ZoneInfo(self.facts["zone"]))
+        evening = datetime.datetime.fromisoformat(f"{self.facts['days']['day']}T{begins}").replace(tzinfo=ZoneInfo(self.facts["zone"]))
         self.environment = {
             "ZVONOK_BIN": str(ROOT / ".build" / "debug"), **os.environ, **another_clock.environment(evening), "ZVONOK_RUN": str(folder),
             "ZVONOK_PORTS": str(base)}
