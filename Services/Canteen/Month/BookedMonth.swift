@@ -28,18 +28,20 @@ struct BookedMonth: Sendable {
 
     static func of(_ school: UUID, _ month: SheetMonth, in transaction: borrowing Transaction) throws -> BookedMonth {
         var booked = BookedMonth(school: school, zone: try Directory.zone(of: school, in: transaction), month: month)
-        if let (sums, until, titles) = try transaction.first(
-            "select sums, until, titles from booked_month where school_id = \(school) and month = \(month.first)",
-            as: JSON<[MealMonthSum]>.self, Date.self, JSON<MonthRoster.Titles>?.self)
-        {
-            (booked.sums, booked.until, booked.titles) = (sums.value, until, titles?.value)
-        }
         // Months close in their order, so a later closing counts for this one.
-        let closings = try transaction.rows(
+        let rows: [(Day, Date?, JSON<[MealMonthSum]>?, Date?, JSON<MonthRoster.Titles>?)] = try transaction.rows(
             """
-            select month, closed_at from booked_month
-            where school_id = \(school) and month >= \(month.previous.first) and closed_at is not null order by month limit 2
-            """, as: Day.self, Date.self)
+            select month, null::timestamptz, sums, until, titles from booked_month where school_id = \(school) and month = \(month.first)
+            union all
+            (select month, closed_at, null, null, null from booked_month
+                where school_id = \(school) and month >= \(month.previous.first) and closed_at is not null order by month limit 2)
+            order by month
+            """, as: Day.self, Date?.self, JSON<[MealMonthSum]>?.self, Date?.self, JSON<MonthRoster.Titles>?.self)
+        var closings: [(Day, Date)] = []
+        for (first, closedAt, sums, until, titles) in rows {
+            if let closedAt { closings.append((first, closedAt)) }
+            if let sums { (booked.sums, booked.until, booked.titles) = (sums.value, until, titles?.value) }
+        }
         booked.closedOn = closings.first { $0.0 >= month.first }.map { booked.zone.day(of: $0.1) }
         booked.isFirstOpen = !booked.isClosed && !closings.isEmpty
         return booked

@@ -49,6 +49,18 @@ enum MissedDays {
         return Set((whole.isEmpty ? held : whole).map(\.number)).sorted()
     }
 
+    /// Returns the numbers of the month's lessons by class and day.
+    private static func lessons(
+        in month: SheetMonth, _ roster: MonthRoster, _ transaction: borrowing Transaction
+    ) throws -> [UUID: [Day: [Int]]] {
+        let rows: [(UUID, Day, [Int])] = try transaction.rows(
+            """
+            select class_id, day, numbers from class_lessons
+            where class_id = any(\(roster.titles.classes.keys.sorted())) and day between \(month.first) and \(month.last) and numbers <> '{}'
+            """, as: UUID.self, Day.self, [Int].self)
+        return rows.reduce(into: [:]) { $0[$1.0, default: [:]][$1.1] = $1.2 }
+    }
+
     /// Returns the days on which these pupils missed every lesson of their class and were marked present at none.
     static func byRegister(
         of pupils: [UUID], in month: SheetMonth, _ roster: MonthRoster, _ transaction: borrowing Transaction
@@ -59,15 +71,10 @@ enum MissedDays {
             where person_id = any(\(pupils)) and day between \(month.first) and \(month.last) and is_missed is not null
             group by person_id, day having bool_and(is_missed)
             """, as: UUID.self, Day.self, [Int].self)
-        let lessons = try transaction.rows(
-            """
-            select class_id, day, numbers from class_lessons
-            where class_id = any(\(Array(roster.titles.classes.keys))) and day between \(month.first) and \(month.last) and numbers <> '{}'
-            """, as: UUID.self, Day.self, [Int].self)
-        let ofClasses = Dictionary(grouping: lessons, by: \.0)
+        let ofClasses = try lessons(in: month, roster, transaction)
         let whole = missed.filter { pupil, day, numbers in
-            let own = roster.seat(of: pupil, on: day)?.classID.flatMap { ofClasses[$0] }?.first { $0.1 == day }
-            return own.map { Set($0.2).isSubset(of: numbers) } ?? false
+            let own = roster.seat(of: pupil, on: day)?.classID.flatMap { ofClasses[$0]?[day] }
+            return own.map { Set($0).isSubset(of: numbers) } ?? false
         }
         return Set(whole.map { FedDay.Key(person: $0.0, day: $0.1) })
     }
@@ -76,18 +83,11 @@ enum MissedDays {
     static func unchecked(
         _ fed: [FedDay.Key], in month: SheetMonth, _ roster: MonthRoster, _ transaction: borrowing Transaction
     ) throws -> [UUID?: Set<Day>] {
-        let known: [(UUID, [Day])] = try transaction.rows(
-            """
-            select class_id, array_agg(day) from class_lessons
-            where class_id = any(\(Array(roster.titles.classes.keys))) and day between \(month.first) and \(month.last)
-                and numbers <> '{}'
-            group by class_id
-            """, as: UUID.self, [Day].self)
-        let taught: [UUID?: [Day]] = Dictionary(known.map { (Optional($0), $1) }) { $1 }
+        let taught = try lessons(in: month, roster, transaction)
         var unchecked: [UUID?: Set<Day>] = [:]
         for one in fed {
             let schoolClass: UUID? = roster.seat(of: one.person, on: one.day)?.classID
-            if taught[schoolClass]?.contains(one.day) != true { unchecked[schoolClass, default: []].insert(one.day) }
+            if schoolClass.flatMap({ taught[$0]?[one.day] }) == nil { unchecked[schoolClass, default: []].insert(one.day) }
         }
         return unchecked
     }

@@ -76,10 +76,8 @@ struct MonthChecks: Sendable {
         let ofPupils = Dictionary(grouping: holdings, by: \.person)
         let covered = fed.filter { ofPupils[$0.person] != nil || !$0.parts.isEmpty }
         let sales = try MealSales(of: Array(Set(covered.map(\.person))), at: school, in: month, transaction)
-        let stays: [UUID: [ClassStay]] = Dictionary(
-            grouping: try Directory.stays(ofPupils: eaters, in: transaction), by: \.personID)
         for day in covered {
-            let isHere: Bool = stays[day.person]?.contains { $0.schoolID == school && $0.includes(day.day) } ?? false
+            let isHere: Bool = roster.isInClass(day.person, on: day.day)
             let held = (ofPupils[day.person] ?? []).compactMap { one in
                 (isHere ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
                     .map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }

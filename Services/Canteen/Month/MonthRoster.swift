@@ -34,6 +34,11 @@ struct MonthRoster: Sendable {
     /// Returns a pupil's stay on a day; a day after leaving or before enrolment counts with the nearest stay.
     func seat(of pupil: UUID, on day: Day) -> Seat? { pupils[pupil]?.last { ($0.from ?? day) <= day } ?? pupils[pupil]?.first }
 
+    /// Returns whether a pupil was in a class of the school on a day.
+    func isInClass(_ pupil: UUID, on day: Day) -> Bool {
+        pupils[pupil]?.contains { $0.classID != nil && ($0.from ?? day) <= day && day <= ($0.until ?? day) } ?? false
+    }
+
     /// Returns how many pupils were in a class on any day of a month.
     func members(of schoolClass: UUID?, in month: SheetMonth) -> Int {
         pupils.values.count { $0.contains { $0.classID == schoolClass && $0.overlaps(month) } }

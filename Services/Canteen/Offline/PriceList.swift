@@ -56,10 +56,13 @@ struct PriceList: Sendable, Equatable {
         self.init(school: school, day: day, items: meals + goods)
     }
 
-    func keep(in transaction: borrowing Transaction, at now: Date) throws {
+    static func keep(_ lists: [PriceList], in transaction: borrowing Transaction, at now: Date) throws {
         try transaction.execute(
             """
-            insert into price_list (id, school_id, day, items, made_at) values (\(id), \(school), \(day), \(JSON(items)), \(now))
+            insert into price_list (id, school_id, day, items, made_at)
+            select *, \(now)::timestamptz from rows from (
+                unnest(\(lists.map(\.id))::uuid[]), unnest(\(lists.map(\.school))::uuid[]), unnest(\(lists.map(\.day))::date[]),
+                jsonb_array_elements(\(JSON(lists.map(\.items)))::jsonb)) as list (id, school_id, day, items)
             on conflict (id) do nothing
             """)
     }

@@ -70,15 +70,12 @@ struct TillSupply: Encodable, Sendable {
             as: Day.self)
         let products = try Product.all(of: school.id, in: tx)
         let menus = try MenuOfDay.served(school: school.id, from: today, until: coming.last ?? today, in: tx)
-        var served: [[MenuOfDay.Served]] = []
-        var days: [OnDay] = []
-        for day in [today] + coming {
-            let meals = menus[day] ?? []
-            let list = PriceList(school: school.id, day: day, served: meals, products: products)
-            try list.keep(in: tx, at: visit.now)
-            served.append(meals)
-            days.append(OnDay(day: day, prices: list.id, items: list.items))
+        let lists: [PriceList] = ([today] + coming).map {
+            PriceList(school: school.id, day: $0, served: menus[$0] ?? [], products: products)
         }
+        try PriceList.keep(lists, in: tx, at: visit.now)
+        let served: [[MenuOfDay.Served]] = lists.map { menus[$0.day] ?? [] }
+        let days: [OnDay] = lists.map { OnDay(day: $0.day, prices: $0.id, items: $0.items) }
         let children =
             try Directory.pupils(ofSchool: school.id, in: tx).filter { !$0.hasLeft }
             + StaffAccount.buyers(at: school.id, in: tx)

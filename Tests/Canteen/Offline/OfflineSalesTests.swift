@@ -43,7 +43,7 @@ import Testing
                 school: canteen.school, day: canteen.today,
                 served: try MenuOfDay.served(school: canteen.school, day: canteen.today, in: tx),
                 products: try Product.all(of: canteen.school, in: tx))
-            try list.keep(in: tx, at: canteen.now)
+            try PriceList.keep([list], in: tx, at: canteen.now)
             return list
         }
     }

@@ -47,7 +47,7 @@ extension CanteenOfTests {
             soldBy: nil, secondPortions: second)
         try await database.transaction { [school, today, now, outbox] tx in
             let list = PriceList(school: school, day: today, served: try MenuOfDay.served(school: school, day: today, in: tx), products: [])
-            try list.keep(in: tx, at: now)
+            try PriceList.keep([list], in: tx, at: now)
             _ = try SettleSale(sale: sale, prices: list.id).run(now: now + 3 * 86_400, in: tx, outbox: outbox)
         }
     }
