@@ -70,14 +70,18 @@ struct ExportBooks {
         private func writeCash(in tx: borrowing Transaction) throws {
             var cash: CSV = CSV(.spreadsheet, columns: ["Продажа", "День", "Месяц учёта", "Операция", "Что", "Сумма"])
             let file = try zip.add("cash.csv", cash.take())
-            var month: Month = Month(of: year.first)
-            while month.first < year.next.first {
+            let months: [Day] = try tx.rows(
+                """
+                select distinct month from cash_movement
+                where school_id = \(school) and month >= \(year.first) and month < \(year.next.first) order by month
+                """, as: Day.self)
+            for month in months.map({ Month(of: $0) }) {
                 let rows: [[String]] = try tx.records(
                     """
                     select sale_id, day, what, \(CashSales.signedAmount) as moved from cash_movement
                     where school_id = \(school) and month = \(month.first) order by day, made_at, sale_id, source
                     """
-                ) { [month] row -> [String] in
+                ) { row -> [String] in
                     let moved: Money = try row["moved"]
                     let place: [String] = try [
                         row["sale_id", as: UUID.self].text, row["day", as: Day.self].iso, month.iso,
@@ -86,8 +90,7 @@ struct ExportBooks {
                     return try place + [kind, row["what", as: String.self], ExportBooks.cell(moved)]
                 }
                 for row in rows { cash.add(row) }
-                if !rows.isEmpty { try zip.append(cash.take(), to: file) }
-                month = month.next
+                try zip.append(cash.take(), to: file)
             }
         }
 
