@@ -121,18 +121,16 @@ struct PeopleRoutes: Sendable {
         let id = try visit.uuid("person")
         let viewer = visit.viewer.personID
         if let card = try await cabinet.database.read({ try Self.cardForHead(of: id, visit, in: $0) }) { return card }
-        let found = try await cabinet.database.read { transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?)? in
+        let found = try await cabinet.database.read {
+            transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?, PupilAdmission?)? in
             let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
             guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
             let safety = try PersonSafety.read(id, for: viewer, in: transaction)
             let obstacle = try OutOfReach.of(id, for: viewer, in: transaction)
-            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction))
+            let admission: PupilAdmission? = card.kind == .pupil ? try PupilAdmission(of: id, at: mine, in: transaction) : nil
+            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction), admission)
         }
-        guard let (card, obstacle, safety, orders) = found else { throw Problem.notFound }
-        let admission: PupilAdmission? = try await cabinet.database.read { tx in
-            guard card.kind == .pupil else { return nil }
-            return try PupilAdmission(of: id, at: SchoolsOf.keeper(viewer, [.curator, .secretary], in: tx), in: tx)
-        }
+        guard let (card, obstacle, safety, orders, admission) = found else { throw Problem.notFound }
         let mayPassword = obstacle == nil && id != viewer
         let shared =
             obstacle == .shared && card.login != nil
