@@ -81,7 +81,7 @@ struct GateLog: Sendable {
                 unnest(\(Array(Set(search.people.map(\.id))))::uuid[]) as sought (person) cross join lateral (
                     select * from passage t where t.person_id = sought.person and \(wanted) and \(!isRefusalsOnly)
                         and \(older)
-                    order by t.day desc, t.occurred_at desc, t.id desc limit \(limit)) t
+                    order by t.day desc, t.occurred_at desc fetch first (\(limit)) rows with ties) t
                 """
             } ?? "passage t where \(passages)"
         return try tx.records(
