@@ -18,11 +18,12 @@ struct LessonNeeds {
     /// An organisation that has clubs and no classes gets no lines.
     static func page(for visit: Visit, _ database: Database) async throws -> SchoolNeeds {
         try await SchoolNeeds(for: visit, database) { school, tx in
+            let all: [UUID] = try Directory.classes(ofSchool: school.id, in: tx).map(\.id)
             let found: ([UUID], Bool)? = try tx.first(
                 """
                 select array(
-                        select distinct placed.class_id from \(Directory.peopleOfSchools) own
-                        join \(Directory.pupilsInClasses) placed using (person_id) where own.school_id = \(school.id)),
+                        select own.id from unnest(\(all)::uuid[]) as own (id)
+                        cross join lateral (select from \(Directory.pupilsInClasses) p where p.class_id = own.id limit 1) placed),
                     exists (select from study_group where school_id = \(school.id) and kind = 'supplementary')
                 """, as: [UUID].self, Bool.self)
             guard let (classes, hasProgrammes) = found, !classes.isEmpty || !hasProgrammes else { return [] }
