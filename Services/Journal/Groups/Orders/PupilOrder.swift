@@ -80,13 +80,22 @@ struct PupilOrders: Sendable {
         self.init(pupils.isEmpty ? [] : try Self.lines(of: pupils, in: tx).filter { $0.schoolID == school })
     }
 
+    /// The lines that conclude a year, of all pupils.
+    init(concluding year: Int, school: UUID, in tx: borrowing Transaction) throws {
+        self.init(try Self.lines(where: "school_id = \(school) and year = \(year)", in: tx))
+    }
+
     /// Returns the pupils' order lines from all schools, oldest first.
     static func lines(of pupils: [UUID], in tx: borrowing Transaction) throws -> [PupilOrder] {
+        try lines(where: "person_id = any(\(Set(pupils).sorted()))", in: tx)
+    }
+
+    private static func lines(where condition: SQL, in tx: borrowing Transaction) throws -> [PupilOrder] {
         try tx.records(
             """
             select school_id, person_id, kind, effective_on, number, signed_on, from_class_id, to_class_id, reason, elsewhere, year,
                 council_number, council_on, is_conditional, file_number
-            from pupil_order where person_id = any(\(Set(pupils).sorted())) and not ended order by effective_on, told_at, id
+            from pupil_order where \(condition) and not ended order by effective_on, told_at, id
             """
         ) { row -> PupilOrder? in
             guard let kind = OrderKind(rawValue: try row["kind"]) else { return nil }

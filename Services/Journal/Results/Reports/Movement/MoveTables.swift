@@ -14,12 +14,11 @@ struct MoveWords {
     private let classes: [UUID: String]
     private let otherSchools: [UUID: String]
 
-    /// - Parameter others: further pupils whose orders are wanted.
-    init(_ moves: [PupilMovement.Move], others: [UUID] = [], _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
+    init(_ moves: [PupilMovement.Move], _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
         let elsewhere = Set(moves.compactMap(\.other?.schoolID)).subtracting([scope.school.id])
         let schools = elsewhere.isEmpty ? [] : try Directory.schools(elsewhere.sorted(), in: tx)
         self.visit = visit
-        orders = try PupilOrders(of: moves.map(\.personID) + others, school: scope.school.id, in: tx)
+        orders = try PupilOrders(of: moves.map(\.personID), school: scope.school.id, in: tx)
         school = scope.school.id
         classes = Dictionary(scope.schoolClasses.map { ($0.id, $0.name.text) }, uniquingKeysWith: { $1 })
         otherSchools = Dictionary(schools.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
@@ -62,9 +61,9 @@ struct MoveTables {
     /// Each pupil's position when sorted by surname.
     private let places: [UUID: Int]
 
-    init(_ moves: [PupilMovement.Move], others: [UUID] = [], _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
+    init(_ moves: [PupilMovement.Move], _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
         let sorted = try ReportNames.sorted(Array(Set(moves.map(\.personID))), in: tx)
-        words = try MoveWords(moves, others: others, scope, visit, in: tx)
+        words = try MoveWords(moves, scope, visit, in: tx)
         self.scope = scope
         self.visit = visit
         places = Dictionary(zip(sorted, 0...), uniquingKeysWith: { $1 })

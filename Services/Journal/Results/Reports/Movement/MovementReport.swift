@@ -62,7 +62,7 @@ package struct MovementReport: SchoolReport {
         let outer = movement.moves(of: classIDs)
         let inner = classIDs.flatMap { movement.moves(of: [$0]) }.filter { $0.isArrival && !outer.contains($0) }
         let summer = SummerMovement(scope)
-        let words = try MoveTables(outer + inner + (summer?.moves ?? []), others: summer?.stayers ?? [], scope, visit, in: tx)
+        let words = try MoveTables(outer + inner + (summer?.moves ?? []), scope, visit, in: tx)
         let hasSeveral = scope.classes.count > 1
         var tables = [words.table(visit.tr("Who arrived and who left"), outer), words.table(betweenClasses: inner)]
         for index in tables.indices { tables[index].isFolded = hasSeveral }
@@ -79,7 +79,9 @@ package struct MovementReport: SchoolReport {
         let part = ReportPart(
             figures: zip(Figure.allCases, cells(classIDs, ReportFilter())).map { ReportFigure($0.title(visit), $1) },
             tables: (hasSeveral ? [byClass] : []) + tables, notes: notes)
-        return ReportBody(parts: scope.classes.isEmpty ? [] : [part] + (summer.map { [$0.part(words, scope, visit)] } ?? []))
+        var parts: [ReportPart] = [part]
+        if let summer { parts.append(try summer.part(words, scope, visit, in: tx)) }
+        return ReportBody(parts: scope.classes.isEmpty ? [] : parts)
     }
 
     private var byClass: ReportTable {

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Postgres
 import Web
 
 /// A school's arrivals and departures between the end of one year and the beginning of the next.
@@ -37,12 +38,12 @@ struct SummerMovement {
     }
 
     /// The pupils who were in the school both before and after the summer.
-    var stayers: [UUID] {
+    private var stayers: [UUID] {
         Array(Set(classes.flatMap(movement.atStart(of:))).intersection(classes.flatMap(movement.atEnd(of:))))
     }
 
-    /// Returns the summer's part of the report; `tables` must hold the orders of ``moves`` and ``stayers``.
-    func part(_ tables: MoveTables, _ scope: ReportScope, _ visit: Visit) -> ReportPart {
+    /// Returns the summer's part of the report; `tables` must hold the orders of ``moves``.
+    func part(_ tables: MoveTables, _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportPart {
         let count = movement.count(of: classes)
         let firstClasses = Set(scope.schoolClasses.filter { $0.name.grade == 1 }.map(\.id))
         // The grade tells a graduate from one who leaves after a level, whichever kind of order says that he finished.
@@ -51,7 +52,8 @@ struct SummerMovement {
         let finished = moves.filter { !$0.isArrival && tables.words.line(of: $0)?.finishesSchool == true }
         let graduates: Int = finished.count { lastClasses.contains($0.classID) }
         let beginners = moves.count { $0.isArrival && firstClasses.contains($0.classID) }
-        let decided = stayers.compactMap { tables.words.orders.concluding(year, of: $0) }.filter { $0.effectiveOn <= days.end }
+        let orders: PupilOrders = try PupilOrders(concluding: year, school: scope.school.id, in: tx)
+        let decided = stayers.compactMap { orders.concluding(year, of: $0) }.filter { $0.effectiveOn <= days.end }
         let promoted = decided.filter { $0.kind == .promotion }
         var figures: [(String, Int)] = [
             (visit.tr("Pupils at the end of the year"), count.atStart), (visit.tr("Graduated"), graduates),
