@@ -137,7 +137,7 @@ extension Transaction {
         let sums: [(Day, UUID?, Money, Money)] = try rows(
             """
             with line as materialized (
-                select movement_id, month, amount, budget from meal_line
+                select movement_id, kind, month, amount, budget from meal_line
                 where supplier_id = \(OrganisationAccount.supplier.id(of: school)) and month >= \(counted)
                     and made_at >= \(SchoolZone.moscow.start(of: counted - 1))
             ), closed as materialized (
@@ -148,7 +148,8 @@ extension Transaction {
             select month, null::uuid, sum(amount)::bigint, sum(budget)::bigint from line group by month
             union all
             select month, category_id, 0, sum(amount)::bigint from budget_part
-            where school_id = \(school) and month >= \(counted) and movement_id in (select movement_id from line)
+            where school_id = \(school) and month >= \(counted)
+                and movement_id in (select movement_id from line where budget <> 0 or kind <> 'charge')
             group by month, category_id
             union all
             select month, null, amount, case when category_id is null then 0 else amount end from closed
