@@ -35,20 +35,27 @@ struct AuditLog: Sendable {
     func run(in transaction: borrowing Transaction) throws -> [Entry] {
         try transaction.records(
             """
+            with a as materialized (
+                select * from audit a
+                where a.schools && \(schools)
+                  and (a.action <> all(\(AuditKind.categories.actions.map(\.rawValue))) or a.schools && \(directed))
+                  and (\(kind == nil) or a.action = any(\((kind?.actions ?? []).map(\.rawValue))))
+                  and (\(person == nil) or \(person ?? UUID.least) in (a.by_person_id, a.about_person_id))
+                  and (\(words.isEmpty) or exists (
+                        select from person x where x.id in (a.by_person_id, a.about_person_id)
+                          and (select bool_and(x.search_name like '%' || word || '%')
+                               from unnest(\(words.map(FindPeople.literal))::text[]) as word)))
+                  and (\(from == nil) or a.at >= \(from ?? .distantPast)) and (\(until == nil) or a.at < \(until ?? .distantFuture))
+                  and (\(after == nil) or (a.at, a.id) < (select x.at, x.id from audit x where x.id = \(after ?? UUID.least)))
+                order by a.at desc, a.id desc limit \(limit)
+            ), named as materialized (
+                select id, surname, given_name, patronymic from person
+                where id = any(array(select unnest(array[by_person_id, about_person_id]) from a))
+            )
             select a.id, a.at, a.action, b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic, a.by_person_id,
                    p.surname, p.given_name, p.patronymic, a.about_person_id, a.detail
-            from audit a left join person b on b.id = a.by_person_id left join person p on p.id = a.about_person_id
-            where a.schools && \(schools)
-              and (a.action <> all(\(AuditKind.categories.actions.map(\.rawValue))) or a.schools && \(directed))
-              and (\(kind == nil) or a.action = any(\((kind?.actions ?? []).map(\.rawValue))))
-              and (\(person == nil) or \(person ?? UUID.least) in (a.by_person_id, a.about_person_id))
-              and (\(words.isEmpty) or exists (
-                    select from person x where x.id in (a.by_person_id, a.about_person_id)
-                      and (select bool_and(x.search_name like '%' || word || '%')
-                           from unnest(\(words.map(FindPeople.literal))::text[]) as word)))
-              and (\(from == nil) or a.at >= \(from ?? .distantPast)) and (\(until == nil) or a.at < \(until ?? .distantFuture))
-              and (\(after == nil) or (a.at, a.id) < (select x.at, x.id from audit x where x.id = \(after ?? UUID.least)))
-            order by a.at desc, a.id desc limit \(limit)
+            from a left join named b on b.id = a.by_person_id left join named p on p.id = a.about_person_id
+            order by a.at desc, a.id desc
             """
         ) { row in
             let action: String = try row["action"]
