@@ -73,7 +73,8 @@ enum NotifierHearings {
             told(ServiceDeclined.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(ServiceRefunded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(MealsRecounted.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
-            .each(TripPaymentChanged.self) { heard, tx, _ in try TripPayment.remember(heard, in: tx) },
+            .each(TripPaymentChanged.self) { heard, tx, _ in try TripPayment.remember(heard, in: tx) }
+                .kept(in: "trip_payment"),
             told(MoneyMoved.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(LoanChanged.self) { received, tx, _ in try tell(loans: received, in: tx) },
             told(CourseSignUpChanged.self) { NewsOfCourses.notice(of: $0.event, version: $0.version) },

@@ -58,6 +58,18 @@ import Testing
         }
     }
 
+    @Test("No trip is made while a gate's service is too old to let the class out") func oldService() async throws {
+        try await TalkingSchool(seed: 6409).story { browsers in
+            try await browsers.school.database.transaction { tx in
+                try Peer.expectAll(in: tx)
+                try tx.execute("update peer set version = case service when 'access' then '0.6.0' else '0.7.0' end")
+            }
+            let teacher = try await browsers.of(browsers.school.person(.classTeacher))
+            #expect(try await teacher.get("/notifier/trips/new").body.contains("обновит службы: Access."))
+            #expect(try await teacher.post("/notifier/trips", TripClass.form()).status == .serviceUnavailable)
+        }
+    }
+
     @Test("PO-3, AC-06, ID-11: who reads, who answers, and what is said before a press") func family() async throws {
         try await TalkingSchool(seed: 6401).story { browsers in
             let trip = try await TripClass(browsers)
