@@ -27,7 +27,7 @@ struct Buffet: Sendable {
         try await world.settle(in: canteen)
         try await canteen.transaction { tx in
             _ = try Product.put("Чай", group: "Напитки", price: Self.price, school: world.school, in: tx)
-            try prices.keep(in: tx, at: Date())
+            try PriceList.keep([prices], in: tx, at: Date())
         }
         try await ledger.transaction { tx in
             try tx.openBooks(of: world.school, version: 1, zone: .moscow, at: Date())

@@ -193,7 +193,7 @@ struct TwoCanteens: Sendable {
             basket: Basket(lines: items.map { Basket.Line(item: $0.item, quantity: 1) }), kind: .personal,
             soldAt: midnight + TimeInterval(sale.hour * 3_600), localSequence: nil, soldBy: nil)
         try await atCanteen { tx, outbox in
-            try prices.keep(in: tx, at: midnight)
+            try PriceList.keep([prices], in: tx, at: midnight)
             _ = try SettleSale(sale: sold, prices: prices.id).run(now: site.now, in: tx, outbox: outbox)
         }
     }

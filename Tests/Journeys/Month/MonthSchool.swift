@@ -196,7 +196,7 @@ struct MonthSchool: Sendable {
             basket: Basket(lines: items.prefix(withBun ? 2 : 1).map { Basket.Line(item: $0.item, quantity: 1) }), kind: .personal,
             soldAt: start + 12 * 3600, localSequence: nil, soldBy: nil)
         try await atCanteen { tx, outbox in
-            try list.keep(in: tx, at: start)
+            try PriceList.keep([list], in: tx, at: start)
             _ = try SettleSale(sale: sale, prices: list.id).run(now: site.now, in: tx, outbox: outbox)
         }
         return sale.saleID

@@ -121,7 +121,7 @@ private struct Week {
             do {
                 if isOffline {
                     let prices = PriceList(school: school.id, day: WeekSchool.monday + day, served: served, products: [])
-                    try prices.keep(in: transaction, at: school.now)
+                    try PriceList.keep([prices], in: transaction, at: school.now)
                     _ = try SettleSale(sale: sale, prices: prices.id).run(now: school.now, in: transaction, outbox: school.canteen.outbox)
                 } else {
                     _ = try sale.run(now: school.now, in: transaction, outbox: school.canteen.outbox)

@@ -66,7 +66,7 @@ struct CanteenOfStorm: Sendable {
         tills = try await database.transaction { tx in
             try Directory.apply([Told(opened)], in: tx)
             try Directory.apply(pupils.map { Told($0) }, in: tx)
-            for list in lists { try list.keep(in: tx, at: now - Double(Self.days) * 86_400) }
+            try PriceList.keep(lists, in: tx, at: now - Double(Self.days) * 86_400)
             return try (1...count).map {
                 try RegisterTill(school: school, name: "Касса \($0)").run(in: tx, outbox: Outbox(service: "canteen"))
             }
