@@ -81,7 +81,7 @@ extension Words {
             zone.day(of: outing.begins) == zone.day(of: outing.ends)
             ? "\(format.time(outing.begins))–\(format.time(outing.ends))"
             : "\(moment(outing.begins)) – \(moment(outing.ends))"
-        let place: String? = outing.kind == .trip ? outing.destination : tr("your meetings with teachers")
+        let place: String? = outing.kind == .trip ? outing.destination : tr("your booking")
         return "\(hours) — \(outing.title)" + (place.map { " (\($0))" } ?? "")
     }
 }
