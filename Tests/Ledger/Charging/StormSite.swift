@@ -258,11 +258,14 @@ final class StormSite: Sendable {
 
     // MARK: - Processes
 
+    /// Storms that start together must not choose the same ports before either listens.
+    private static let chosenPorts: Mutex<Set<Int>> = Mutex([])
+
     /// The first of a hundred ports at none of which anybody listens.
     private static func freePorts() throws -> Int {
         let first = Int(getpid()) % 40
         let base = (0..<40).lazy.map { 28_000 + (first + $0) % 40 * 100 }.first { base in
-            (base..<base + 100).allSatisfy { isFree(port: $0) }
+            (base..<base + 100).allSatisfy { isFree(port: $0) } && chosenPorts.withLock { $0.insert(base).inserted }
         }
         return try #require(base, "no hundred ports are free")
     }
