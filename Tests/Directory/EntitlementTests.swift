@@ -70,7 +70,7 @@ import Testing
             Set(parents.map(\.name)) == [
                 "setLimit", "setBans", "setPin", "moveMoney", "subscribeServices", "takeMoneyOut", "shareAccess", "representChild", "seeLooks",
                 "askTransfer", "sendAbsenceNotes", "setDiet", "addAchievements", "blockCards", "seeAbsenceFiles", "permitEarlyLeave",
-                "seeBenefitGrounds",
+                "seeBenefitGrounds", "answerQuestions",
             ])
         for permission in parents {
             #expect(decide(isPrimary: true, isLegal: true, permission) == .allowed, "\(permission.name)")
@@ -204,7 +204,7 @@ import Testing
         let source = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
             .deletingLastPathComponent().appending(path: "Shared/Directory/Permission.swift")
         let text = try String(contentsOf: source, encoding: .utf8)
-        let declared = text.matches(of: /public static let (\w+) = Permission\(/).map { String($0.1) }
+        let declared = text.matches(of: /public static let (\w+)(?:: Permission)? = Permission\(/).map { String($0.1) }
         #expect(Set(declared) == Set(Permission.all.map(\.name)))
     }
 }

@@ -166,14 +166,17 @@ import Testing
         try await school.open()
         try await school.addGate("gate-1")
         var counts: [Int] = []
-        for (daysAgo, count) in [(9, 1), (2, 200)] {
+        for (daysAgo, count) in [(9, 1), (7, 200), (4, 1), (2, 200)] {
+            // Without a presence to go on from, the first two read their neighbours.
+            if counts.count < 2 { try await school.database.execute("delete from presence") }
             let log = StatementLog()
             let start = SchoolZone.moscow.start(of: school.today - daysAgo)
             let readings = (0..<count).map { ["card": SchoolWithLibrary.card, "at": (start + Double($0) * 90).iso8601] }
             try await log.noting { try await school.deliver(readings) }
             counts.append(log.statements.count)
         }
-        #expect(try await passed().count == 201)
+        #expect(try await passed().count == 402)
         #expect(counts[0] == counts[1] && (1...18).contains(counts[0]), "\(counts)")
+        #expect(counts[2] == counts[3] && counts[2] < counts[0], "\(counts)")
     }
 }
