@@ -36,7 +36,9 @@ struct GradebookAverages: Sendable {
                     let tenths: Int = (lesson.works[place] ?? lesson.work).tenths
                     for given in mark.given {
                         guard let number = WorkMark.number(of: given.value) else { continue }
-                        let position: Position = (lesson.day, lesson.number, place, given.part, given.attempt)
+                        let position: Position = Position(
+                            day: lesson.day, number: lesson.number, place: place, part: given.part,
+                            attempt: given.attempt)
                         placed[pupil, default: []].append((position, Average.Addend(number: number, tenths: tenths)))
                     }
                 }
@@ -47,13 +49,26 @@ struct GradebookAverages: Sendable {
         for mark in others.values.joined() {
             if let owed = mark.owed, owed.homework == nil { owing.insert(mark.personID) }
             guard let addend = mark.addend else { continue }
-            let position: Position = (mark.day, mark.number, mark.place, mark.part, mark.attempt)
+            let position: Position = Position(
+                day: mark.day, number: mark.number, place: mark.place, part: mark.part, attempt: mark.attempt)
             placed[mark.personID, default: []].append((position, addend))
         }
         addends = placed.mapValues { own in own.sorted { $0.position < $1.position }.map(\.addend) }
     }
 
-    private typealias Position = (day: Day, number: Int, place: Int, part: Int, attempt: Int)
+    /// Where a mark stands in the gradebook.
+    private struct Position: Comparable {
+        let day: Day
+        let number: Int
+        let place: Int
+        let part: Int
+        let attempt: Int
+
+        static func < (left: Position, right: Position) -> Bool {
+            (left.day, left.number, left.place, left.part, left.attempt)
+                < (right.day, right.number, right.place, right.part, right.attempt)
+        }
+    }
 
     func average(of pupil: UUID) -> Average { Average(of: addends[pupil] ?? [], by: rules) }
 

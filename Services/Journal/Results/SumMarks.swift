@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Logging
@@ -71,7 +72,8 @@ package struct SumMarks: RepeatedWork {
                 cross join lateral (
                     select starts_on as starts,
                         coalesce(lead(starts_on) over (order by starts_on) - 1, max(ends_on)) as ends
-                    from term where school_id = (select school_id from directory_pupil where id = stale.id)
+                    from term where school_id = (
+                        select p.school_id from \(Directory.pupilsWithZones) p where p.person_id = stale.id)
                     group by starts_on) cut
                 where cut.starts <= stale.ends and stale.starts <= cut.ends
                     and not exists (select from erased_pupil where person_id = stale.id offset 0)
