@@ -170,6 +170,11 @@ extension Announcement {
         try SendCopies.withdraw([id], from: [reader], in: tx)
     }
 
+    /// Notes, in a transaction of its own, that a reader has opened it.
+    static func noteOpened(_ id: UUID, by reader: UUID, at now: Date, _ database: Database) async throws {
+        try await database.transaction { try note(id, readBy: reader, isConfirmed: false, at: now, in: $0) }
+    }
+
     struct Reading: Sendable {
         let personID: UUID
         let isConfirmed: Bool

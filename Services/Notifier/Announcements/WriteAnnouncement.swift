@@ -63,9 +63,7 @@ struct WriteAnnouncement: Sendable {
     static func open(_ id: UUID, by visit: Visit, _ database: Database) async throws -> AnnouncementPage.Found {
         let found = try await database.read { try AnnouncementPage.Found(id, for: visit, in: $0) }
         if found.isTold, found.announcement.readAt == nil {
-            try await database.transaction {
-                try Announcement.note(id, readBy: visit.viewer.personID, isConfirmed: false, at: visit.now, in: $0)
-            }
+            try await Announcement.noteOpened(id, by: visit.viewer.personID, at: visit.now, database)
         }
         return found
     }

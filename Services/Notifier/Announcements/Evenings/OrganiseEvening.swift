@@ -105,9 +105,7 @@ struct OrganiseEvening: Sendable {
             )
         }
         if isUnread {
-            try await database.transaction {
-                try Announcement.note(id, readBy: reader, isConfirmed: false, at: visit.now, in: $0)
-            }
+            try await Announcement.noteOpened(id, by: reader, at: visit.now, database)
         }
         return page
     }

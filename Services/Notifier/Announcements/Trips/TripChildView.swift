@@ -121,7 +121,8 @@ extension TripChildView {
         guard owed > .zero else { return nil }
         if paid == owed { return visit.tr("%@ is paid from the account.", visit.format.money(paid)) }
         return payment?.unpaid ?? .zero > .zero
-            ? visit.tr("The account lacks money: %@ is charged after a top-up.", visit.format.money(owed - paid))
+            ? visit.tr(
+                "Money was short: %@ is charged within five minutes of a top-up.", visit.format.money(owed - paid))
             : visit.tr("%@ will be charged to the account.", visit.format.money(owed - paid))
     }
 }

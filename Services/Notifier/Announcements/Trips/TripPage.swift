@@ -70,9 +70,7 @@ extension TripPage {
         let trip: Trip = read.trip
         let reader: UUID = visit.viewer.personID
         if read.isTold, trip.announcement.readAt == nil, trip.announcement.writtenBy != reader, visit.method != .head {
-            try await database.transaction {
-                try Announcement.note(trip.id, readBy: reader, isConfirmed: false, at: visit.now, in: $0)
-            }
+            try await Announcement.noteOpened(trip.id, by: reader, at: visit.now, database)
         }
         let sent = try await FormRenderer(for: visit, errors: errors)
         let fresh = FormRenderer(for: visit, typed: nil)
