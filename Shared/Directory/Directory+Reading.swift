@@ -215,7 +215,7 @@ extension Directory {
     public static func pupils(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [ChildRecord] {
         // The school's names are read together; only a name that is filed under another school is looked up by itself.
         let names: SQL = """
-            left join directory_person own on own.id = p.id and own.school_id = \(school)
+            left join (select * from directory_person where school_id = \(school) offset 0) own on own.id = p.id
             left join lateral (
                 select own.surname, own.given_name, own.patronymic, own.gender, own.accent where own.id is not null
                 union all

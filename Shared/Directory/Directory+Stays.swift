@@ -22,7 +22,7 @@ public struct ClassStay: Sendable, Hashable {
 extension Directory {
     /// Every stay in these classes, past and present, oldest first.
     public static func stays(inClasses classes: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        try placements(where: "t.class_id \(classes.matched)", in: tx).filter(\.lasted)
+        try placements(where: "t.class_id", isAmong: classes, in: tx).filter(\.lasted)
     }
 
     /// Every stay of these pupils, past and present, oldest first.
@@ -32,18 +32,18 @@ extension Directory {
 
     /// Every class that these pupils were put in, oldest first, those that they left on the same day included.
     static func placements(of pupils: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        pupils.isEmpty ? [] : try placements(where: "t.person_id \(pupils.matched)", in: tx)
+        pupils.isEmpty ? [] : try placements(where: "t.person_id", isAmong: pupils, in: tx)
     }
 
-    private static func placements(where condition: SQL, in tx: borrowing Transaction) throws -> [ClassStay] {
+    private static func placements(where column: SQL, isAmong ids: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
         try tx.records(
             """
-            with t as materialized (select * from (
+            with t as materialized (select t.* from unnest(\(ids.withoutRepeats)::uuid[]) as asked (id) cross join lateral (select * from (
                 select id as person_id, school_id, class_id, placed_at as from_at, null::timestamptz as until_at
                 from directory_pupil where not ended and class_id is not null
                 union all
                 select person_id, school_id, class_id, from_at, until_at from directory_past_class
-            ) t where \(condition)),
+            ) t where \(column) = asked.id offset 0) t),
             s as materialized (select id, time_zone from directory_school where id = any(array(select school_id from t)))
             select t.person_id, t.school_id, t.class_id, t.from_at, t.until_at, s.time_zone
             from t left join s on s.id = t.school_id order by t.until_at nulls last, t.person_id
