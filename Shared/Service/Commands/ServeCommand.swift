@@ -92,8 +92,7 @@ func serviceGroup<S: SchoolService>(
     services += S.work(parts)
     services.append(BackupMetrics(database: parts.database, logger: parts.logger))
     services.append(pages)
-    var configuration = ServiceGroupConfiguration(
-        services: services, gracefulShutdownSignals: signals, logger: parts.logger)
+    var configuration = ServiceGroupConfiguration(naming: services, signals: signals, logger: parts.logger)
     configuration.maximumGracefulShutdownDuration = .seconds(reader.int(forKey: "shutdown.seconds", default: 20))
     return ServiceGroup(configuration: configuration)
 }

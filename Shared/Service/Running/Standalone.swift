@@ -39,7 +39,7 @@ public struct Standalone: Sendable {
             services.insert(
                 Application(router: router, configuration: ApplicationConfiguration(address: address), logger: quiet(logger)), at: 0)
         }
-        var group = ServiceGroupConfiguration(services: services, gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+        var group = ServiceGroupConfiguration(naming: services, signals: [.sigterm, .sigint], logger: logger)
         group.maximumGracefulShutdownDuration = .seconds(reader.int(forKey: "shutdown.seconds", default: 20))
         try await withTaskExecutorPreference(SocketExecutor.shared) { try await ServiceGroup(configuration: group).run() }
     }

@@ -23,7 +23,7 @@ struct HostedBridge: ServiceLifecycle.Service {
             publish: { try await publisher.publish($0) })
         let tending = TendBridge(database: parts.database, link: link, logger: parts.logger)
         let listener = Bridge(link: link, options: options, logger: parts.logger).listener()
-        try await ServiceGroup(services: [tending, listener], logger: parts.logger).run()
+        try await ServiceGroup(configuration: .init(naming: [tending, listener], logger: parts.logger)).run()
         await publisher.close()
     }
 }
