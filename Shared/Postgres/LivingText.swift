@@ -1,5 +1,6 @@
 import Crypto
 import Foundation
+import Kernel
 
 /// A function or view that has one text, changed in its place: `decide_charges.sql`.
 ///
@@ -10,13 +11,17 @@ import Foundation
 /// both call the new text, so it keeps its arguments and its result; these change in a later version, by a `drop … if exists` in the same
 /// file. A function that nobody needs any more keeps its file, with the `drop` alone.
 struct LivingText: Sendable, Equatable {
+    private static let firstLine: TextPattern = TextPattern(#"^-- revision ([1-9][0-9]{0,8})\n"#)
+    private static let repeatableBeginning: TextPattern = TextPattern(
+        #"^((create or replace|comment on) (function|procedure|view|trigger)|drop (function|procedure|view) if exists)\b"#)
+
     /// Of the file, without its ending.
     let name: String
     let text: String
 
     /// The number in the first line; nil when there is none.
     var revision: Int? {
-        text.prefixMatch(of: /-- revision ([1-9][0-9]{0,8})\n/).flatMap { Int($0.output.1) }
+        Self.firstLine.matches(in: text).first.flatMap { Int($0[1]) }
     }
 
     var checksum: String { text.checksum }
@@ -26,11 +31,7 @@ struct LivingText: Sendable, Equatable {
 
     /// The first statement that is none of ``repeatable``, as its beginning; nil when all are.
     var stranger: String? {
-        Self.statements(of: text).first { statement in
-            statement.prefixMatch(of: /create or replace (function|procedure|view|trigger)\b/) == nil
-                && statement.prefixMatch(of: /drop (function|procedure|view) if exists\b/) == nil
-                && statement.prefixMatch(of: /comment on (function|procedure|view|trigger)\b/) == nil
-        }.map { String($0.prefix(60)) }
+        Self.statements(of: text).first { Self.repeatableBeginning.matches(in: $0).isEmpty }.map { String($0.prefix(60)) }
     }
 
     /// The statements of a text in small letters, without comments and with one space for any number; what stands in

@@ -1,5 +1,6 @@
 import CLibPQ
 import Foundation
+import Kernel
 
 /// Opens libpq connections with the operator's parameters, and with timeouts on all that could wait for ever.
 enum Opening {
@@ -41,13 +42,13 @@ enum Opening {
         }
     }
 
+    private static let timeoutOption: TextPattern = TextPattern("statement[_-]timeout=([0-9.]+)([a-z]*)")
+
     /// The timeout that the server takes from these options: the last one, which may be the operator's. Nil for none.
     static func statementTimeout(in options: String) -> Duration? {
-        guard let last = options.matches(of: /statement[_-]timeout=([0-9.]+)([a-z]*)/).last, let number = Double(last.output.1),
-            number > 0
-        else { return nil }
-        let secondsOfUnit: [Substring: Double] = ["us": 1e-6, "s": 1, "min": 60, "h": 3600, "d": 86_400]
-        return .seconds(number * (secondsOfUnit[last.output.2] ?? 1e-3))
+        guard let last = timeoutOption.matches(in: options).last, let number = Double(last[1]), number > 0 else { return nil }
+        let secondsOfUnit: [String: Double] = ["us": 1e-6, "s": 1, "min": 60, "h": 3600, "d": 86_400]
+        return .seconds(number * (secondsOfUnit[last[2]] ?? 1e-3))
     }
 
     private static func connect(_ parameters: [String: String]) throws(PostgresError) -> OpaquePointer {

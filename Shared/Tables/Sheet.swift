@@ -107,7 +107,8 @@ extension String {
         guard let first = unicodeScalars.first, let last = unicodeScalars.last, isNothing(first) || isNothing(last) else { return self }
         let start = unicodeScalars.drop(while: isNothing)
         guard let end = start.lastIndex(where: { !isNothing($0) }) else { return "" }
-        return String(start.prefix(through: end)).replacing("\u{feff}", with: "")
+        let trimmed: String = String(start.prefix(through: end))
+        return trimmed.unicodeScalars.contains("\u{feff}") ? trimmed.replacing("\u{feff}", with: "") : trimmed
     }
 
     /// The text trimmed, with single plain spaces inside: office programs insert non-breaking and zero-width ones.

@@ -1,6 +1,7 @@
 import Crypto
 public import Foundation
 import HTTPTypes
+import Kernel
 
 /// Style sheet, scripts and pictures, each under an address with its hash: kept by browsers for ever, and never old.
 ///
@@ -64,10 +65,12 @@ public struct Assets: Sendable {
 
     /// The sheet as browsers get it, without comments and needless spaces. No rule of ours has a string with braces or two spaces.
     static func compact(_ sheet: String) -> String {
-        String(sheet.replacing(/\/\*[\s\S]*?\*\//, with: "").replacing(/\s+/, with: " ")
-            .replacing(/\s?([{};,])\s?/) { String($0.output.1) }.replacing(": ", with: ":").replacing(";}", with: "}")
-            .drop { $0 == " " })
+        let words = comment.replacingMatches(in: sheet) { _ in "" }.split(whereSeparator: \.isWhitespace)
+        return needless.replacingMatches(in: words.joined(separator: " ")) { _ in "" }
     }
+
+    private static let comment: TextPattern = TextPattern(#"(?s)/\*.*?\*/"#)
+    private static let needless: TextPattern = TextPattern(#"(?<=[{};,\:]) | (?=[{};,])|;(?= ?\})"#)
 
     /// A style sheet as it is written, with its layers, but without comments and needless spaces: for letters, which carry their styles.
     public static func sheet(_ name: String, in bundle: Bundle) throws -> String {

@@ -142,8 +142,8 @@ public struct Visit: Sendable {
 
     static func cookie(_ name: String, in head: HTTPFields) -> String? {
         for line in head[values: .cookie] {
-            for pair in line.split(separator: ";") {
-                let parts = pair.split(separator: "=", maxSplits: 1)
+            for pair in line.utf8.split(separator: UInt8(ascii: ";")) {
+                let parts: [Substring] = pair.split(separator: UInt8(ascii: "="), maxSplits: 1).map(Substring.init)
                 if parts.count == 2, parts[0].trimmingCharacters(in: .whitespaces) == name { return String(parts[1]) }
             }
         }

@@ -144,11 +144,14 @@ extension WebHost {
         return Response(status: .ok, headers: headers, body: live.body)
     }
 
+    private static let policy: HTTPField = HTTPField(
+        name: .contentSecurityPolicy,
+        value: "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; "
+            + "media-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
+
     /// What every answer says: nothing runs here but our own files, nobody frames us, nothing is kept on the way.
     private static func guardHeaders(_ headers: inout HTTPFields) {
-        headers[.contentSecurityPolicy] =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; "
-            + "media-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+        headers[fields: .contentSecurityPolicy] = [policy]
         headers[.xContentTypeOptions] = "nosniff"
         headers[.referrerPolicy] = "same-origin"
         if headers[.cacheControl] == nil { headers[.cacheControl] = "private, no-store" }

@@ -1,5 +1,6 @@
 import Foundation
 import HTTPTypes
+import Kernel
 
 /// What the forms of a service's pages send, read from the templates: the page and the document cannot differ.
 struct FormFields: Sendable {
@@ -26,18 +27,26 @@ struct FormFields: Sendable {
         let fields: [Field]
     }
 
+    private static let form: TextPattern = TextPattern(#"(?s)<form\b([^>]*)>(.*?)</form>"#)
+    /// What follows `#` is a place on the next page and is not sent; `{{#` opens a section.
+    private static let sentAddress: TextPattern = TextPattern(#"^(?:\{\{[^}]*\}\}|[^#])*"#)
+    private static let loneValue: TextPattern = TextPattern(#"^\{\{[\w.]+\}\}$"#)
+    private static let partial: TextPattern = TextPattern(#"\{\{> ([\w-]+/[\w/-]+)\}\}"#)
+    private static let control: TextPattern = TextPattern(#"(?s)<(input|select|textarea|button)\b((?:[^>{]|\{\{[^}]*\}\}|\{)*)>"#)
+    private static let sharedField: TextPattern = TextPattern(#"\{\{#([a-z]\w*)\}\}\s*\{\{> (field|file)\}\}"#)
+    private static let attribute: TextPattern = TextPattern(#"([a-z][a-z-]*)(?:="([^"]*)")?"#)
+
     private let forms: [Form]
 
     /// - Parameter templates: the texts of all templates by name.
     init(_ templates: [String: String]) {
         forms = templates.sorted { $0.key < $1.key }.flatMap { name, text in
-            text.matches(of: /(?s)<form\b([^>]*)>(.*?)<\/form>/).compactMap { match -> Form? in
-                let tag = Self.attributes(match.output.1)
-                // What follows `#` is a place on the next page and is not sent; `{{#` opens a section.
-                guard let action = tag["action"]?.prefixMatch(of: /(?:\{\{[^}]*\}\}|[^#])*/).map({ String($0.output) }) else { return nil }
-                let fields = Self.fields(Self.whole(String(match.output.2), templates))
+            Self.form.matches(in: text).compactMap { match -> Form? in
+                let tag = Self.attributes(match[1])
+                guard let action = tag["action"].flatMap({ Self.sentAddress.matches(in: $0).first?[0] }) else { return nil }
+                let fields = Self.fields(Self.whole(match[2], templates))
                 let steps = action.prefix { $0 != "?" }.split(separator: "/", omittingEmptySubsequences: false)
-                let isUnknown = action.hasPrefix("{{") && action.wholeMatch(of: /\{\{[\w.]+\}\}/) != nil
+                let isUnknown = !Self.loneValue.matches(in: action).isEmpty
                 return Form(template: name, method: tag["method"] ?? "get", isActionUnknown: isUnknown, steps: steps, fields: fields)
             }
         }
@@ -46,7 +55,7 @@ struct FormFields: Sendable {
     /// A form with the partials of its page in their places; the shared ones are known by name.
     private static func whole(_ text: String, _ templates: [String: String], depth: Int = 3) -> String {
         guard depth > 0 else { return text }
-        return text.replacing(/\{\{> ([\w-]+\/[\w\/-]+)\}\}/) { whole(templates[String($0.output.1)] ?? "", templates, depth: depth - 1) }
+        return partial.replacingMatches(in: text) { whole(templates[$0[1]] ?? "", templates, depth: depth - 1) }
     }
 
     /// The fields of the forms that lead to a route, none when no page's does.
@@ -104,10 +113,10 @@ struct FormFields: Sendable {
                 fields.append(field)
             }
         }
-        for match in text.matches(of: /(?s)<(input|select|textarea|button)\b((?:[^>{]|\{\{[^}]*\}\}|\{)*)>/) {
-            let tag = attributes(match.output.2)
+        for match in control.matches(in: text) {
+            let tag = attributes(match[2])
             guard let name = tag["name"], !name.contains("{{") else { continue }
-            let type = match.output.1 == "input" ? tag["type"] ?? "text" : String(match.output.1)
+            let type = match[1] == "input" ? tag["type"] ?? "text" : match[1]
             var field = Field(name: name, type: type, most: tag["maxlength"].flatMap { Int($0) })
             // A button's name is sent when it is the one that was pressed.
             field.isRequired = tag["required"] != nil && type != "radio" && type != "checkbox"
@@ -115,20 +124,20 @@ struct FormFields: Sendable {
             add(field)
         }
         // `{{#amount}}{{> field}}{{/amount}}`: named as the page's property.
-        for match in text.matches(of: /\{\{#([a-z]\w*)\}\}\s*\{\{> (field|file)\}\}/) where match.output.1 != "fields" {
-            let property = String(match.output.1)
+        for match in sharedField.matches(in: text) where match[1] != "fields" {
+            let property = match[1]
             add(
                 Field(
                     name: property.hasSuffix("Field") ? String(property.dropLast("Field".count)) : property,
-                    type: match.output.2 == "file" ? "file" : "text"))
+                    type: match[2] == "file" ? "file" : "text"))
         }
         return fields
     }
 
-    private static func attributes(_ text: Substring) -> [String: String] {
+    private static func attributes(_ text: String) -> [String: String] {
         var attributes: [String: String] = [:]
-        for match in text.matches(of: /([a-z][a-z-]*)(?:="([^"]*)")?/) {
-            attributes[String(match.output.1)] = attributes[String(match.output.1)] ?? match.output.2.map(String.init) ?? ""
+        for match in attribute.matches(in: text) {
+            attributes[match[1]] = attributes[match[1]] ?? match[2]
         }
         return attributes
     }

@@ -1,0 +1,16 @@
+import Kernel
+import Testing
+
+@Suite("Patterns of text") struct TextPatternTests {
+    private let attribute = TextPattern(#"([a-z]+)(?:="([^"]*)")?"#)
+
+    @Test("groups are found behind letters of any length, and one that took no part is empty") func groups() {
+        let found = attribute.matches(in: #"🔔 title="Звонок" required"#)
+        #expect(found == [[#"title="Звонок""#, "title", "Звонок"], ["required", "required", ""]])
+    }
+
+    @Test("what stands between matches stays, and a replacement is plain text") func replacing() {
+        #expect(attribute.replacingMatches(in: #"🔔 a="ё", b!"#) { "$1" + $0[2] } == "🔔 $1ё, $1!")
+        #expect(attribute.replacingMatches(in: "") { $0[0] } == "")
+    }
+}
