@@ -7,10 +7,10 @@ import PackageDescription
 /// the package, so that one module can be tested without building the tests of all the others.
 let chosenTests = Context.environment["ZVONOK_TEST"].map { Set($0.split(separator: ",").map(String.init)) }
 
-/// What every statement, page and message goes through. `deploy/swift` has these modules optimised in a debug build too: their
-/// loops over bytes and rows are many times slower otherwise.
+/// What every statement, page, message and list goes through. `deploy/swift` has these modules optimised in a debug build too:
+/// their loops over bytes and rows are many times slower otherwise.
 let optimised: Set<String> =
-    Context.environment["ZVONOK_OPTIMISE_SHARED"] == nil ? [] : ["Kernel", "Executors", "Postgres", "Messaging", "Web"]
+    Context.environment["ZVONOK_OPTIMISE_SHARED"] == nil ? [] : ["Kernel", "Executors", "Postgres", "Messaging", "Web", "Tables"]
 
 extension Target.Dependency {
     static let hummingbird: Self = .product(name: "Hummingbird", package: "hummingbird")
@@ -271,7 +271,7 @@ let serviceTests: [Target] = services.map { name in
 let allServices = services.map { Target.Dependency(stringLiteral: $0) } + journalParts
 let wholeTests: [Target] = [
     .testTarget(
-        name: "ArchitectureTests", dependencies: ["Support"], path: "Tests/Architecture", exclude: ["released-flags.txt"],
+        name: "ArchitectureTests", dependencies: ["Kernel", "Support"], path: "Tests/Architecture", exclude: ["released-flags.txt"],
         swiftSettings: .strict),
     .testTarget(
         name: "RoundsTests", dependencies: allServices + serviceParts + ["Mail", "Support"],

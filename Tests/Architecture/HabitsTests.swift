@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Testing
 
 /// Habits that a reader relies on and a compiler cannot keep.
@@ -55,6 +56,7 @@ import Testing
         for file in Self.swift {
             // The words that are looked for: no check is switched off here.
             let code = try SourceTree.code(file, mentioning: "@unchecked", "unsafe", "try!")
+            guard !code.isEmpty else { continue }
             let lines = try SourceTree.text(file).components(separatedBy: "\n")
             for (number, line) in code.enumerated() where line.contains(unsafe) {
                 let around = lines[max(0, number - 4)...number]
@@ -100,10 +102,11 @@ import Testing
         let templates = Set(
             SourceTree.files(in: views, ending: ".mustache").map { String($0.dropFirst(views.count).dropLast(".mustache".count)) })
         var named: Set<String> = []
+        let naming = TextPattern(#"static (?:let|var) template(?:: String)?\s*(?:=|\{)\s*"([^"]+)""#)
         for file in SourceTree.files(in: "Services/\(service)", ending: ".swift") {
-            for match in try SourceTree.text(file).matches(of: /static (?:let|var) template(?:: String)?\s*(?:=|\{)\s*"([^"]+)"/) {
-                named.insert(String(match.1))
-                #expect(templates.contains(String(match.1)), "\(file) names the template \(match.1), which is not there")
+            for match in naming.matches(in: try SourceTree.text(file)) {
+                named.insert(match[1])
+                #expect(templates.contains(match[1]), "\(file) names the template \(match[1]), which is not there")
             }
         }
         var included: Set<String> = []

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 
 /// The files of the repository as the tests read them.
 enum SourceTree {
@@ -22,9 +23,11 @@ enum SourceTree {
 
     /// What a Swift file imports, without the members of a scoped import.
     static func imports(_ path: String) throws -> Set<String> {
-        let pattern = /^(?:public |internal |package |private |@testable |@preconcurrency |@_exported )*import (?:struct |enum |class |func |protocol |typealias )?(\w+)/
-        return Set(try text(path).lines.filter { $0.mentions("import ") }.compactMap { $0.firstMatch(of: pattern).map { String($0.1) } })
+        Set(importLine.matches(in: try text(path)).map { $0[1] })
     }
+
+    private static let importLine = TextPattern(
+        #"(?m)^(?:public |internal |package |private |@testable |@preconcurrency |@_exported )*import (?:struct |enum |class |func |protocol |typealias )?(\w+)"#)
 
     /// A Swift file without its comments, line by line; a line keeps its place.
     static func code(_ path: String) throws -> [String] {

@@ -28,6 +28,13 @@ from school import Demo, LISTS, rows, write  # noqa: E402
 expect.set_options(timeout=20_000)
 PHONE = {"width": 390, "height": 844}
 DESK = {"width": 1280, "height": 900}
+SWITCHED_OFF = [
+    # A new frame for every page and a spare process for every visitor cost time, and no page sees them.
+    "RenderDocument", "SpareRendererForSitePerProcess",
+    # What Playwright switches off in a headless shell; our list takes the place of its own.
+    "AvoidUnnecessaryBeforeUnloadCheckSync", "AvoidCorsURLLoaderRestartOnRedirect", "PaintHolding", "ThirdPartyStoragePartitioning",
+    "NetworkTimeServiceQuerying", "OptimizationHints",
+]
 
 
 @pytest.fixture(scope="session")
@@ -66,7 +73,7 @@ def launch():
 @pytest.fixture(scope="session")
 def chromium(launch):
     """The same engine without tabs and address bar, which the whole browser builds anew for every visitor at more cost than our pages."""
-    return launch("chromium-headless-shell")
+    return launch("chromium-headless-shell", "--disable-gpu", "--in-process-gpu", f"--disable-features={','.join(SWITCHED_OFF)}")
 
 
 @pytest.fixture(scope="session")

@@ -57,10 +57,14 @@ struct School: Sendable {
         ),
     ]
 
+    /// Read once, for hundreds of cases.
+    private static let roster = Result { try Roster(files: files) }
+
     /// Imports the school.
     @discardableResult
-    func open(_ files: [(name: String, text: String)] = School.files, complete: Bool = false) async throws -> ImportRoster.Report {
-        try await ImportRoster(roster: try Roster(files: files), isComplete: complete, batch: 2).run(database, outbox)
+    func open(_ files: [(name: String, text: String)]? = nil, complete: Bool = false) async throws -> ImportRoster.Report {
+        let roster = try files.map { try Roster(files: $0) } ?? Self.roster.get()
+        return try await ImportRoster(roster: roster, isComplete: complete, batch: 2).run(database, outbox)
     }
 
     func id(_ number: String) async throws -> UUID {

@@ -5,6 +5,7 @@ import re
 import shlex
 import subprocess
 import sys
+import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -21,6 +22,8 @@ VERDICTS = re.compile(r"^✘ |^↳ |^✔ Suite |^✔ Test run |^error: |Fatal er
 NOT_PASSED = re.compile(r"^(?!.* PASSED +\[)")
 #: All but the compiler's progress and what it says at every build.
 BUILD_NEWS = re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|remark: Incremental compilation|.*/CMakeLists\.txt$)")
+#: Unoptimised Swift makes many small objects, and each password's hash takes 19 MiB of new pages.
+QUICK_MALLOC = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000"}
 
 
 def side_by_side(run: Run, *lanes: Callable[[], object]) -> None:
@@ -48,15 +51,28 @@ def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] |
     run.phase(name, [PYTHON, "-m", "pytest", *options, *choice], environment, None if sys.stdout.isatty() else NOT_PASSED)
 
 
+def needs_build(modules: list[str] | None) -> bool:
+    """Under another clock all is built already, and `ZVONOK_BIN` brings the programs."""
+    return "FAKETIME" not in os.environ and (modules is not None or "ZVONOK_BIN" not in os.environ)
+
+
 def build(run: Run, modules: list[str] | None, is_behind: bool = False) -> None:
-    """The tests of these modules, of all for none; for `None` the programs alone. Under another clock they are built already."""
-    if "FAKETIME" in os.environ or (modules is None and "ZVONOK_BIN" in os.environ):
+    """The tests of these modules, of all for none; for `None` the programs alone."""
+    if not needs_build(modules):
         return
     command = ["deploy/swift", "build", *([] if modules is None else ["--build-tests"])]
     # Progress line by line is for somebody who watches.
     shown = None if sys.stdout.isatty() else BUILD_NEWS
     name = "build of programs" if modules is None else "build of tests"
     run.phase(name, command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown, is_behind)
+
+
+def wait_for_module(run: Run, name: str) -> None:
+    """Until the build of the programs has made this module, or has ended."""
+    while needs_build(None) and not run.is_interrupted and not (BUILT / "Modules" / f"{name}.swiftmodule").exists():
+        if any(phase.name == "build of programs" for phase in run.phases):
+            return
+        time.sleep(1)
 
 
 def start_servers(run: Run, modules: list[str]) -> dict[str, str]:
@@ -83,7 +99,7 @@ def swift_tests(run: Run, servers: dict[str, str], chosen: str | None, without: 
         command += ["--skip", without]
     # All tests at once would only wait for each other, and for their time to be over.
     width = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": str(4 * len(os.sched_getaffinity(0)))}
-    run.phase("Swift tests", command + (["--filter", chosen] if chosen else []), servers | width, VERDICTS)
+    run.phase("Swift tests", command + (["--filter", chosen] if chosen else []), servers | width | QUICK_MALLOC, VERDICTS)
     for phase in run.phases:
         if phase.name == "Swift tests" and phase.is_passed and not count(phase):
             print("error: no test was run")

@@ -36,6 +36,8 @@ def everything(run: Run) -> None:
     def without_programs() -> None:
         if run.phase("installation", ["deploy/install", "tests"]):
             parts.checks(run)
+            # From here to the services each module waits for the one before, and the compiler leaves a core free.
+            parts.wait_for_module(run, "Messaging")
             parts.pytest(run, "commands and demo", ["Tests/Deploy"])
 
     def released_and_servers() -> None:

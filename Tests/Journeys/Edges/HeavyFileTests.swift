@@ -36,9 +36,10 @@ import Testing
             let services = ["ledger", "canteen", "access", "journal", "identity"]
             var doors = 0
             for together in Self.environment["ZVONOK_FULL_FILES"] == nil ? [services.joined(separator: " ")] : services {
+                // With the plain `malloc` that a service has.
                 let said = try await ChildProcess.run(
                     "/proc/self/exe", ["--testing-library", "swift-testing", "--filter", "HeavyFileTests/doors"],
-                    environment: [Self.aloneVariable: together], within: .seconds(3600))
+                    environment: [Self.aloneVariable: together, "GLIBC_TUNABLES": ""], within: .seconds(3600))
                 let lines = said.split(separator: "\n").filter { $0.hasPrefix("/") }
                 print(lines.joined(separator: "\n"))
                 doors += lines.count
