@@ -46,6 +46,8 @@ private struct Stop: Sendable {
         let broker: BrokerConfiguration = try BrokerConfiguration(url: TestServers.amqp, name: "test")
         let loop = HearingLoop(
             hearing, outbox: outbox, database: database, broker: broker, logger: Logger(label: "test"))
+        // What is to be told after a commit is kept for the whole process, and earlier tests leave theirs there.
+        await hearing.afterBatch?(database)
         return [
             try await roundTrips { try await database.transaction { try loop.apply(loop.taken(deliveries), in: $0) } },
             try await roundTrips { await hearing.afterBatch?(database) },
