@@ -37,6 +37,19 @@ SWITCHED_OFF = [
 ]
 
 
+def pytest_addoption(parser):
+    parser.addoption("--one-width", action="store_true", help="a journey with the cases `phone` and `desk` is made only in the first")
+
+
+def pytest_collection_modifyitems(config, items):
+    if not config.getoption("--one-width"):
+        return
+    first = {}
+    repeats = [item for item in items if item.name.endswith(("[phone]", "[desk]")) and first.setdefault(item.function, item) is not item]
+    config.hook.pytest_deselected(items=repeats)
+    items[:] = [item for item in items if item not in repeats]
+
+
 @pytest.fixture(scope="session")
 def demo():
     return Demo(stays_connected=True)

@@ -97,7 +97,8 @@ def test_letters_survive_whoever_sends_them(demo):
 def letters_survive(demo):
     notifier = demo.facts["services"]["notifier"]
     known = {message["id"] for message in messages(demo)}
-    demo.ask("delete from notifier.digest")
+    demo.ask("delete from notifier.digest where person_id in (select person_id from notifier.digest where state = 'sent' limit 400)")
+    earlier = {line[0] for line in demo.ask("select id from notifier.digest where state = 'sent'")}
     due = datetime.datetime.combine(demo.today, datetime.time(23, 30), demo.zone).astimezone(datetime.timezone.utc)
     kills = 3
     for turn in range(kills + 1):
@@ -110,7 +111,7 @@ def letters_survive(demo):
             wait_for(lambda: has_come(demo, newest + 31) or sender.poll() is not None, "thirty letters, or the end")
             sender.kill()
         assert sender.wait(120) in (0, -signal.SIGKILL)
-    sent = {line[0] for line in demo.ask("select person_id from notifier.digest where state = 'sent'")}
+    sent = {person for digest, person in demo.ask("select id, person_id from notifier.digest where state = 'sent'") if digest not in earlier}
     names = (message_id(demo, message) for message in messages(demo) if message["id"] not in known)
     # Alerts that were waiting go out with them.
     found = collections.Counter(name for name in names if name.startswith("<digest."))

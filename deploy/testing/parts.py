@@ -68,8 +68,8 @@ def build(run: Run, modules: list[str] | None, is_behind: bool = False) -> None:
 
 
 def wait_for_module(run: Run, name: str) -> None:
-    """Until the build of the programs has made this module, or has ended."""
-    while needs_build(None) and not run.is_interrupted and not (BUILT / "Modules" / f"{name}.swiftmodule").exists():
+    """Until the build of the programs has made this module, or has ended. The link `BUILT` comes only with its end."""
+    while needs_build(None) and not run.is_interrupted and not any(ROOT.glob(f".build/*/debug/Modules/{name}.swiftmodule")):
         if any(phase.name == "build of programs" for phase in run.phases):
             return
         time.sleep(1)

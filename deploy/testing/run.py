@@ -16,9 +16,9 @@ from testing.phases import Run
 from testing.series import Series
 from testing.trials import TRIALS
 
-#: Long walks that are not part of everything; the trials `Seeds` and `Browser pages` have them.
+#: Long walks that are not part of everything; the trials `Seeds` and `Browser` have them.
 LONG_SUITES = r"^JourneysTests\.ListFormsTests/"
-LONG_IN_BROWSER = "Tests/Browser/test_pages.py"
+LONG_IN_BROWSER = ["Tests/Browser/test_pages.py", "Tests/Browser/test_reach.py"]
 #: Tests that start an installation of their own, from the six programs.
 INSTALLED = {"Browser": parts.browser, "Released": parts.released} | {trial.name: trial.installed for trial in TRIALS if trial.installed}
 #: The other trials that have a command of their own.
@@ -40,7 +40,10 @@ def everything(run: Run) -> None:
             parts.wait_for_module(run, "Messaging")
             parts.pytest(run, "commands and demo", ["Tests/Deploy"])
 
-    def released_and_servers() -> None:
+    def installed() -> None:
+        parts.browser(run, ["Tests/Browser", "--one-width", *(f"--ignore={file}" for file in LONG_IN_BROWSER)])
+        # An installation at rest still takes a tenth of a core.
+        parts.stop_installation(run.folder / "browser")
         parts.released(run, ["Tests/Released"])
         servers.update(parts.start_servers(run, []))
 
@@ -48,9 +51,7 @@ def everything(run: Run) -> None:
     if not run.is_green:
         return
     # Browser, brokers and services often wait for each other. The compiler fills the gaps: it has no time limit to miss.
-    in_browser = ["Tests/Browser", "--ignore", LONG_IN_BROWSER]
-    parts.side_by_side(run, lambda: parts.browser(run, in_browser), released_and_servers, lambda: parts.build(run, [], is_behind=True))
-    parts.stop_installation(run.folder / "browser")
+    parts.side_by_side(run, installed, lambda: parts.build(run, [], is_behind=True))
     if servers and all(phase.is_passed for phase in run.phases if phase.name == "build of tests"):
         parts.swift_tests(run, servers, None, without=LONG_SUITES)
 

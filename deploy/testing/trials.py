@@ -12,7 +12,7 @@ PYTEST = (PYTHON, "-m", "pytest", "-v", "-s", "-p", "no:cacheprovider")
 
 @dataclass(frozen=True)
 class Trial:
-    """It is played in one of three ways. A name of two words needs none: it is the first word's command, given the second."""
+    """It is played in one of three ways. A name that begins with another command of `deploy/test` needs none."""
 
     name: str
     about: str
@@ -32,6 +32,7 @@ TRIALS = [
     Trial("Cost", "how many statements each page makes, and whether it reads more with other schools or earlier years",
           "[FILE [TEST]]", installed=parts.cost),
     Trial("Browser pages", "every page's height, names and keyboard, at both widths"),
+    Trial("Browser", "all browser tests: each journey at both widths, and the links to every page"),
     Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),
     Trial("Summer", "the demo school through two summers; it keeps running after a named stage", "[STAGE]",
