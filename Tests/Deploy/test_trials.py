@@ -26,7 +26,7 @@ def test_every_file_with_tests_belongs_to_everything_or_to_a_trial():
 
 def test_what_everything_leaves_out_in_the_browser_is_a_trial():
     chosen = [names.pytest_choice("Browser", command[2:]) for command in run.ALL.values() if "Browser" in command]
-    assert ["Tests/Browser"] in chosen and all((ROOT / file).exists() for file in run.LONG_IN_BROWSER)
+    assert chosen == [*([file] for file in run.LONG_IN_BROWSER), ["Tests/Browser"]]
 
 
 def test_each_trial_is_in_the_help_and_has_a_command():
