@@ -58,11 +58,12 @@ struct ChildDay: Sendable {
     let works: [(day: Day, lesson: LessonSlot)]
     private let allOutings: [Outing]
 
-    var nextSchoolDay: Day? { comes.nextDay?.day }
+    // Where these three are inlined into the daily letter, the optimiser of Swift 6.3.1 crashes.
+    @inline(never) var nextSchoolDay: Day? { comes.nextDay?.day }
     /// Homework for the next school day, by subject.
-    var homework: [(subject: String, text: String)] { comes.nextDay?.homework ?? [] }
+    @inline(never) var homework: [(subject: String, text: String)] { comes.nextDay?.homework ?? [] }
     /// What hangs on its tasks, in the same order.
-    var homeworkFiles: [(task: UUID, file: HomeworkFile)] { comes.nextDay?.homeworkFiles ?? [] }
+    @inline(never) var homeworkFiles: [(task: UUID, file: HomeworkFile)] { comes.nextDay?.homeworkFiles ?? [] }
     var isToday: Bool { zone.day(of: now) == day }
     /// Lessons and clubs wherever they are held, in the order in which they begin.
     var timetable: [LessonSlot] { (lessons + elsewhere).sorted { $0.startsAt < $1.startsAt } }
