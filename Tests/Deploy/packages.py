@@ -305,7 +305,7 @@ def test_the_key_is_rotated_and_a_password_changed(story: Story) -> None:
     ledger.write_text(re.sub(r"(password=|//ledger:)", r"\1changed", ledger.read_text()))
     story.first.starts()
     story.type("zvonok-setup")
-    assert story.first.starts() == ["zvonok-identity.service", "zvonok-ledger.service"]
+    assert story.first.starts() == ["zvonok-ledger.service", "zvonok-identity.service"]
     story.type("identity reseal-secrets")
     assert "sealed with secrets.key" in story.type("ledger reseal-secrets")
     number = story.sql("select roster_number from identity.person where roster_number is not null limit 1")

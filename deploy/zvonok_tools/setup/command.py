@@ -136,7 +136,7 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
     say("database")
     database.prepare(installation, chosen, port)
     say("services")
-    for service in SERVICES:
+    for service in units.in_order_of_restart(SERVICES):
         if service in chosen.places:
             run("systemctl", "disable", "--now", f"zvonok-{service}")
         else:

@@ -55,7 +55,7 @@ def set_up(installation: Installation, services: list[str], wants_backup: bool) 
     for service in outdated:
         upgrade.migrate(installation, service)
     say("services")
-    for service in services:
+    for service in units.in_order_of_restart(services):
         units.run_service(installation, service)
     upgrade.finish(installation, services)
     for service in services:

@@ -1,6 +1,7 @@
 """systemd: a unit is restarted only when something that it reads at its start has changed."""
 
 import hashlib
+from collections.abc import Iterable
 from pathlib import Path
 
 from ..installation import Installation
@@ -43,6 +44,11 @@ def hand_over_files(installation: Installation, service: str) -> list[Path]:
         lines += [f"LoadCredential={key}:{str(path).replace('%', '%%')}", f"Environment={FILE_SETTINGS[key]}=%d/{key}"]
     write_file(Path(f"/etc/systemd/system/zvonok-{service}.service.d/files.conf"), "\n".join(lines) + "\n", 0o644)
     return list(files.values())
+
+
+def in_order_of_restart(services: Iterable[str]) -> list[str]:
+    """Identity is last: an old service would skip what only a new Identity tells."""
+    return sorted(services, key=lambda service: service == "identity")
 
 
 def run_service(installation: Installation, service: str) -> None:
