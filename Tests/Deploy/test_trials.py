@@ -60,3 +60,9 @@ def test_a_release_has_at_most_ten_notes_and_none_republishes():
     assert "republish" not in notes
     for section in notes.split("\n### ")[1:]:
         assert section.count("\n| ") - 1 <= 10, section.partition("\n")[0]
+
+
+def test_no_benchmark_is_hidden_by_a_module_that_it_borrows():
+    """The benchmarks import the demo's and the gates' modules by their bare names."""
+    own, *borrowed = ({file.name for file in (ROOT / folder).glob("*.py")} for folder in ("Tests/Benchmarks", "deploy/demo", "Tests/Gates"))
+    assert own and own & set().union(*borrowed) == set()
