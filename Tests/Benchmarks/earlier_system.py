@@ -38,10 +38,13 @@ class EarlierSystem(EmptySystem):
         os.symlink(ROOT / ".run-tools", sources / ".run-tools")
         try:
             # Not its deploy/up, which would install its own versions of the tools over today's.
+            # «For tests» only the family's classes have a past, as in today's plain demo, and the database does not flush.
             subprocess.run(
-                ["/usr/bin/python3", "-m", "stack.up", "--detach"], cwd=sources / "deploy",
+                ["/usr/bin/python3", "-m", "stack.up", "--detach", "--for-tests"], cwd=sources / "deploy",
                 env=self.environment | {"ZVONOK_BIN": str(self.programs)}, check=True, stdout=sys.stderr)
             self.demo = Demo()
+            self.demo.ask("alter system set fsync = on")
+            self.demo.ask("select pg_reload_conf()")
         except BaseException:
             self._wipe()
             raise
