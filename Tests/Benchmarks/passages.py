@@ -18,6 +18,7 @@ from table import Row, ratio_row
 
 sys.path.append(str(ROOT / "Tests" / "Gates"))
 
+from console import Console  # noqa: E402
 from entrance import Entrance  # noqa: E402
 from large_school import LargeSchool  # noqa: E402
 
@@ -36,6 +37,8 @@ class Rates(NamedTuple):
 class Gates:
     def __init__(self, system: System) -> None:
         self.system = system
+        # A new psql for each look would take a fifth of the processors.
+        self.console = Console(system.demo.facts["postgres"])
         self.school = LargeSchool(system.demo, PUPILS, random.Random(1))
         entrance = Entrance(system.demo, self.school.name, self.school.zone)
         self.names = [entrance.amqp(keeps_list=False).name for _ in range(2)]
@@ -48,7 +51,8 @@ class Gates:
         taken = "select coalesce(max(id), 0) from access.raw_reading"
         goal, passages = system.number(taken) + len(lines), system.number("select count(*) from access.passage")
         sender, end = system.shoot("school.edge", lines, 0), time.time() + 300
-        while system.number(taken) < goal or system.number("select count(*) from access.outbox"):
+        is_done = f"select ({taken}) >= {goal} and not exists (select from access.outbox)"
+        while self.console.ask(is_done).strip() != "t":
             if time.time() > end:
                 raise RuntimeError(f"{len(lines)} readings are not done after five minutes")
             time.sleep(0.15)
