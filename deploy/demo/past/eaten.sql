@@ -119,6 +119,10 @@ insert into canteen.attempt (charge_id, sale_id, number, state, asked_at, charge
 select k.id, k.sale_id, 1, 'accepted', k.decided_at, k.business_on, k.amount, k.decided_at, k.month
 from eaten e join charge k on k.id = e.charge_id and k.state = 'posted';
 
+insert into canteen.booked_charge (id, charge_id, sale_id, person_id, school_id, day, amount_kopecks, what, made_at)
+select k.id, k.id, k.sale_id, k.person_id, e.school_id, e.day, k.amount, k.what, k.decided_at
+from eaten e join charge k on k.id = e.charge_id and k.state = 'posted';
+
 insert into canteen.budget_part (movement_id, sale_id, school_id, person_id, category_id, day, meal, amount_kopecks, month)
 select p.movement_id, e.sale_id, p.school_id, e.person_id, p.category_id, p.day, p.meal, p.amount, p.month
 from eaten e join budget_part p on p.movement_id = e.charge_id;
