@@ -119,7 +119,7 @@ package struct WarnOfTermRisks: RepeatedWork {
         return changed.count
     }
 
-    /// The risks of a running period in subjects that have no mark of it yet. One early «2» is none.
+    /// The risks of a running period. One early «2» is none.
     private static func risks(
         of pupils: [UUID], in record: ClassRecord, today: Day, in tx: borrowing Transaction
     ) throws -> [Found] {
@@ -129,11 +129,9 @@ package struct WarnOfTermRisks: RepeatedWork {
         let risks: TermRisks = try TermRisks.of(pupils, in: record, calendar, today: today, in: tx)
         guard !risks.byPupil.isEmpty else { return [] }
         let fewest: Int = max(2, try AssessmentRules.of(school: record.schoolID, in: tx).fewestMarks)
-        let results: [SubjectResult] = try SubjectResult.of(
-            Array(risks.byPupil.keys), years: [period.year], part: period.part, in: tx)
         return risks.byPupil.flatMap { pupil, own in own.map { Found(pupil: pupil, period: period, risk: $0) } }.filter { one in
             let isEarly: Bool = one.risk.average != nil && one.risk.count < fewest && today + TermRisks.soon < period.lastDay
-            return !isEarly && !results.contains { $0.personID == one.pupil && $0.subject == one.risk.subject }
+            return !isEarly
         }
     }
 

@@ -46,6 +46,17 @@ import Web
         }
     }
 
+    @Test("FM-1: the class teacher is warned of a «2» until the period's mark is set") func riskEnds() async throws {
+        try await school.story { [school, home, masha] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let classTeacher = try await school.reader(school.classTeacher, client)
+            #expect(try await teacher.post(lesson("2026-11-18/2"), [masha: "2"]).status == .seeOther)
+            #expect(try await classTeacher.get(home + "/today").body.contains("Риск двойки"))
+            #expect(try await set(teacher, "Биология", [masha: "3 пересдала"]).status == .seeOther)
+            #expect(try await !classTeacher.get(home + "/today").body.contains("Риск двойки"))
+        }
+    }
+
     @Test("FM-2: a class teacher sets her own subject, and only reads another teacher's") func anothersSubject() async throws {
         try await school.story { [school, home, masha] client in
             let classTeacher = try await school.reader(school.classTeacher, client)

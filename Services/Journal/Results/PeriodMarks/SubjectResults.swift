@@ -9,7 +9,7 @@ import Web
 struct SubjectResults: Sendable {
     struct Standing: Sendable {
         let average: Average
-        let missed: Int
+        let absence: SubjectAbsences.Share
         let proposal: String?
     }
 
@@ -31,8 +31,6 @@ struct SubjectResults: Sendable {
     let behaviour: Behaviour?
     /// Whether the page is about a whole class and the user may set its behaviour marks.
     let setsBehaviour: Bool
-    /// How many lessons there were in the part.
-    let held: Int
     let lock: PeriodLock
     /// The pupils whose result can only be corrected, with a reason that families read (BY-14).
     let corrected: Set<UUID>
@@ -99,8 +97,7 @@ struct SubjectResults: Sendable {
         self.results = results
         corrected = try Self.corrected(pupils.map(\.id), in: chosen, year: chosenYear, chosenPart, lock, in: tx)
         let marks = try assessed.marks(in: chosen, of: days, today: visit.today, in: tx)
-        let attended = try Self.attended(assessed, chosen, days, in: tx)
-        held = attended.held
+        let absences = try SubjectAbsences(of: pupils.map(\.id), in: record.id, from: days.starts, to: days.ends, in: tx)
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
         self.rules = rules
         let window = ResultWindow(rules, ofPeriodEnding: days.lastDay)
@@ -112,17 +109,17 @@ struct SubjectResults: Sendable {
         standings = Dictionary(
             pupils.map { pupil in
                 let average = Average(marks[pupil.id] ?? [], by: rules)
-                let missed = attended.missed[pupil.id] ?? 0
+                let absence = absences.share(of: pupil.id, in: chosen)
                 let proposal: String? =
                     switch chosenPart {
                     // The first grade has no marks.
                     case _ where isBehaviour || grade == 1: nil
-                    case .period: rules.proposal(average, held: attended.held, missed: missed)
+                    case .period: rules.proposal(average, held: absence.held, missed: absence.missed)
                     case .year: AssessmentRules.mean(parts.periods.compactMap { results[pupil.id]?[.period($0.number)]?.value })
                     case .exam: nil
                     case .final: Self.final(all.filter { $0.personID == pupil.id }, grade: grade, year: chosenYear)
                     }
-                return (pupil.id, Standing(average: average, missed: missed, proposal: proposal))
+                return (pupil.id, Standing(average: average, absence: absence, proposal: proposal))
             }, uniquingKeysWith: { first, _ in first })
     }
 
@@ -172,24 +169,5 @@ struct SubjectResults: Sendable {
             return AssessmentRules.mean([ofYear.value] + own.filter { countsExam && $0.part == .exam }.map(\.value))
         }
         return AssessmentRules.mean(results.filter { $0.grade >= 10 && $0.year >= year - 1 && !$0.part.isForHeads }.map(\.value))
-    }
-
-    /// Returns how many lessons a subject had in `days`, and how many of them each pupil missed.
-    private static func attended(
-        _ learners: Learners, _ subject: String, _ days: StudyPeriods.Period, in tx: borrowing Transaction
-    ) throws -> (held: Int, missed: [UUID: Int]) {
-        let held = try tx.first(
-            """
-            select count(distinct (day, number)) from lesson
-            where class_id = \(learners.classID) and subject = \(subject) and day between \(days.starts) and \(days.ends)
-                and (\(learners.part)::uuid is null or group_id = \(learners.part))
-            """, as: Int.self)
-        let missed = try tx.rows(
-            """
-            select person_id, count(*) from \(PupilEntries.absences(of: learners.pupils.map(\.id), from: days.starts, to: days.ends))
-            where state in ('absent', 'excused') and subject = \(subject)
-            group by person_id
-            """, as: UUID.self, Int.self)
-        return (held ?? 0, Dictionary(missed, uniquingKeysWith: { first, _ in first }))
     }
 }

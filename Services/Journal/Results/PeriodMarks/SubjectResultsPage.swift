@@ -93,7 +93,7 @@ extension SubjectResultsPage {
                     let result = read.results[pupil.id]?[part]
                     return MarkCell(result?.value ?? "", previous: result?.previous)
                 }, average: standing?.average.text(visit.language) ?? "", count: "\(standing?.average.count ?? 0)",
-                missed: standing.map { $0.missed == 0 ? "" : visit.tr("%@ of %@", $0.missed, read.held) } ?? "",
+                missed: (standing?.absence).map { $0.missed == 0 ? "" : visit.tr("%@ of %@", $0.missed, $0.held) } ?? "",
                 proposal: standing?.proposal ?? "", field: cell.name, wasField: inputs.was.row(pupil.id.text).name, was: now, value: value,
                 error: form.errors[cell], isLong: value.count > 3)
         }
