@@ -55,6 +55,7 @@ import Testing
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let portions = try await cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body
             #expect(portions.contains("В этот день питания нет") && !portions.contains("Борщ"))
+            #expect(!portions.contains("Заявки принимают") && !portions.contains("Приём заявок закрыт"))
             let offered = try await counter.mother().get("/canteen/meals").body
             #expect(offered.contains("В этот день питания нет") && !offered.contains("Борщ"))
             #expect(try await cook.get("/canteen/kitchen").body.contains("Это день без питания"))
