@@ -23,14 +23,6 @@ import Web
     private func sum(_ kopecks: Int64) -> String { Format(.russian).money(Money(kopecks: kopecks)) }
     private func amount(_ kopecks: Int64) -> String { Format(.russian).amount(Money(kopecks: kopecks)) }
 
-    /// Masha's mother and the head of the palace at noon of a day.
-    private func on(_ day: String, _ act: @escaping @Sendable (_ mother: Browser, _ head: Browser) async throws -> Void) async throws {
-        try await school.serve(at: try Palace.noon(day)) { [self] client in
-            try await act(
-                try await school.reader(school.mother, client, kids: [school.masha]), try await school.reader(palace.head, client))
-        }
-    }
-
     /// Expects a whole page with these texts in this order, and without those others.
     private func expect(
         _ seen: Browser.Seen, _ texts: [String], without absent: [String] = [], sourceLocation: SourceLocation = #_sourceLocation
@@ -71,13 +63,13 @@ import Web
         try await ledger.open()
         try await palace.activate()
         let programme = "/journal/programmes/\(palace.programme.text)"
-        try await on("2026-09-01") { [self] mother, head in
+        try await palace.on("2026-09-01") { [self] mother, head in
             expect(try await mother.get(programme), [sum(333_333), "Подать заявку"])
             _ = try await confirmed(mother, head, agreed: "1493.04")
             try await ledger.reserveAll(at: try Palace.noon("2026-09-01"))
             expect(try await mother.get(programme), ["Первая группа", "договор"], without: ["Подать заявку", "Останется на сертификате"])
         }
-        try await on("2027-01-11") { [self] mother, _ in expect(try await mother.get(programme), ["Подать заявку"]) }
+        try await palace.on("2027-01-11") { [self] mother, _ in expect(try await mother.get(programme), ["Подать заявку"]) }
     }
 
     @Test("CE-2, SE-01: a brother's number is refused at once, a stranger's goes to the keeper, and contracts name who is not activated")
@@ -108,7 +100,7 @@ import Web
         }
         try await palace.setTerms(terms(false), regulation: "Пункт <3> Положения", contact: "Опорный центр")
         let capped = terms(true)
-        try await on("2026-09-01") { [self] mother, _ in
+        try await palace.on("2026-09-01") { [self] mother, _ in
             #expect(try await mother.get("/journal/certificate").location == page)
             expect(
                 try await mother.get(page), ["не выдан", "Попросить об активации", "Пункт &lt;3&gt; Положения", "Опорный центр"],
@@ -139,7 +131,7 @@ import Web
             #expect(try await !mother.get(page, accept: "application/json").body.contains("333333"))
         }
         try await palace.setTerms(terms(false), version: 3)
-        try await on("2026-02-10") { [self] mother, _ in
+        try await palace.on("2026-02-10") { [self] mother, _ in
             expect(try await mother.get(page), [amount(916_666), amount(750_000), "Дальнейшие месяцы", amount(666_666), amount(83_333)])
         }
     }
@@ -147,7 +139,7 @@ import Web
     @Test("CE-2, CE-3: a family without a number asks for a certificate, once however often it presses")
     func withoutNumber() async throws {
         try await palace.open()
-        try await on("2026-09-01") { [self] mother, _ in
+        try await palace.on("2026-09-01") { [self] mother, _ in
             expect(try await mother.get(page), ["не выдан", "Запросить сертификат"])
             for _ in 1...2 { #expect(try await mother.post("\(page)/request").location == "\(page)?done=requested") }
             let sent: [CertificateTyped] = try await ledger.published(CertificateTyped.self, about: school.masha)
@@ -215,7 +207,7 @@ import Web
         try await ledger.open()
         try await palace.activate()
         try await school.database.execute("update organisation set address = 'Набережная, 7'")
-        try await on("2026-09-01") { [self] mother, head in
+        try await palace.on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head, agreed: "1000")
             let now = try Palace.noon("2026-09-01")
             expect(try await mother.get(card(id)), ["резервируются", sum(482_637), sum(100_000)], without: ["/consent"])
@@ -244,7 +236,7 @@ import Web
                     "31\u{a0}мая 2027", "30\u{a0}сентября", sum(251_364), sum(112_587),
                 ])
         }
-        try await on("2026-12-28") { [self] mother, head in
+        try await palace.on("2026-12-28") { [self] mother, head in
             #expect(try await head.post("\(palace.book)/prolongation").status == .seeOther)
             let id = try await waiting()
             try await ledger.reserveAll(at: try Palace.noon("2026-12-28"))
@@ -260,7 +252,7 @@ import Web
             }
         }
         let next = card(try await school.database.rows("select id from study_contract where follows is not null", as: UUID.self)[0])
-        try await on("2027-03-10") { [self] mother, _ in
+        try await palace.on("2027-03-10") { [self] mother, _ in
             expect(try await mother.get(next), ["в конце этого месяца", "31\u{a0}марта", sum(189_890), sum(47_472)])
             #expect(try await mother.post("\(next)/refusal").status == .seeOther)
             expect(try await mother.get(next), ["10\u{a0}марта", "31\u{a0}марта"], without: ["/refusal"])
@@ -271,7 +263,7 @@ import Web
     func refusalAndRating() async throws {
         try await ledger.open()
         try await palace.activate()
-        try await on("2026-11-20") { [self] mother, head in
+        try await palace.on("2026-11-20") { [self] mother, head in
             let id = try await confirmed(mother, head, agreed: "5000")
             try await ledger.answer(try await ledger.request(id), .refused, refusal: .cap)
             expect(try await mother.get(card(id)), ["Достигнут лимит"], without: ["id=\"price\"", "/refusal"])
@@ -291,7 +283,7 @@ import Web
                 values (\(contract), \(palace.programme), \(child), 80, \(contract == contracts[1] ? nil : 90 as Int?), \(child), now())
                 """)
         }
-        try await on("2026-11-20") { [self] mother, _ in
+        try await palace.on("2026-11-20") { [self] mother, _ in
             let rating = "\(card(contracts[0]))/rating"
             let form = try await mother.get(rating)
             Palace.isWhole(form)

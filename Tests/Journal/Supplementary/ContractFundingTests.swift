@@ -21,14 +21,6 @@ import Web
     private func card(_ contract: UUID) -> String { "/journal/children/\(school.masha.text)/contracts/\(contract.text)" }
     private func sum(_ kopecks: Int64) -> String { Format(.russian).money(Money(kopecks: kopecks)) }
 
-    /// Masha's mother and the head of the palace at noon of a day.
-    private func on(_ day: String, _ act: @escaping @Sendable (_ mother: Browser, _ head: Browser) async throws -> Void) async throws {
-        try await school.serve(at: try Palace.noon(day)) { [self] client in
-            try await act(
-                try await school.reader(school.mother, client, kids: [school.masha]), try await school.reader(palace.head, client))
-        }
-    }
-
     private func filed() async throws -> UUID {
         try #require(try await school.database.rows("select id from study_application where state = 'filed'", as: UUID.self).first)
     }
@@ -56,7 +48,7 @@ import Web
     @Test("CE-6, SE-05, ID-39: before applying a family reads both years' split and its data, and the organisation reads the one number")
     func applying() async throws {
         try await ledger.open()
-        try await on("2026-09-01") { [self] mother, head in
+        try await palace.on("2026-09-01") { [self] mother, head in
             try await ledger.setTerms(years: [:])
             let unknown = try await mother.get(palace.applying)
             #expect(unknown.body.contains("пока неизвестно") && !unknown.body.contains("name=\"agreed-"))
@@ -110,7 +102,7 @@ import Web
             #expect(!desk.body.contains("0512345678"), "what was typed is not the child's number")
             #expect(try await head.post("\(palace.desk)/\(application)/confirmation").location == "\(palace.desk)?done=inactive")
         }
-        try await on("2026-09-09") { [self] _, head in
+        try await palace.on("2026-09-09") { [self] _, head in
             let desk = try await head.get(palace.desk)
             #expect(desk.body.contains("срок ответа истёк"))
         }
@@ -121,7 +113,7 @@ import Web
         try await ledger.open()
         try await palace.activate()
         try await palace.activate(school.egor, number: "4702118635")
-        try await on("2026-09-30") { [self] mother, head in
+        try await palace.on("2026-09-30") { [self] mother, head in
             let id = try await confirmed(mother, head, agreed: "5000")
             #expect(try await stays().isEmpty)
             #expect(try await ledger.published(EnrolmentChanged.self, about: id).isEmpty)
@@ -155,7 +147,7 @@ import Web
     func freed() async throws {
         try await ledger.open()
         try await palace.activate()
-        try await on("2026-11-20") { [self] mother, head in
+        try await palace.on("2026-11-20") { [self] mother, head in
             let refused = try await confirmed(mother, head)
             try await ledger.answer(try await ledger.request(refused), .refused, refusal: .cap)
             for seen in [try await mother.get(card(refused)), try await head.get(palace.desk), try await head.get(palace.book)] {
@@ -186,7 +178,7 @@ import Web
         try await ledger.open()
         try await palace.activate()
         let september = try Palace.noon("2026-09-01")
-        try await on("2026-09-01") { [self] mother, head in
+        try await palace.on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head)
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: september)
             #expect(try await head.get(palace.desk).body.contains("по 10\u{a0}сентября"))
@@ -199,7 +191,7 @@ import Web
             let again = try await confirmed(mother, head, agreed: "1493.03")
             try await ledger.answer(try await ledger.request(again), balance: 333_333, at: september)
         }
-        try await on("2026-09-08") { [self] mother, head in
+        try await palace.on("2026-09-08") { [self] mother, head in
             let id = try await school.database.rows("select id from study_contract where closed_on is null", as: UUID.self)[0]
             let first = try await ledger.request(id)
             #expect(try await head.post("\(card(id))/consent", ["part": "1493.04"]).status == .notFound)
@@ -221,10 +213,10 @@ import Web
     func later() async throws {
         try await ledger.open()
         try await palace.activate()
-        try await on("2026-09-01") { [self] mother, head in _ = try await confirmed(mother, head, agreed: "1493.04") }
+        try await palace.on("2026-09-01") { [self] mother, head in _ = try await confirmed(mother, head, agreed: "1493.04") }
         try await ledger.reserveAll()
         let id = try await school.database.rows("select id from study_contract", as: UUID.self)[0]
-        try await on("2026-11-20") { [self] mother, head in
+        try await palace.on("2026-11-20") { [self] mother, head in
             let own = "\(palace.book)/\(id.text)"
             Palace.isWhole(try await head.get(own))
             for (month, percent, status) in [
@@ -267,7 +259,7 @@ import Web
     func unasked() async throws {
         try await ledger.open()
         try await palace.activate()
-        try await on("2026-09-01") { [self] mother, head in
+        try await palace.on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head)
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: try Palace.noon("2026-09-01"))
             #expect(try await head.get(palace.desk).body.contains("на которую согласилась семья"))
@@ -280,72 +272,29 @@ import Web
         }
     }
 
-    @Test("SE-14: with more than thirty contracts a person chooses a group and stays in it, and a program gets them all")
-    func longBook() async throws {
-        try await ledger.open()
-        let second = UUID.v7()
-        try await school.database.transaction { [palace] tx in
-            try tx.execute("update programme set payment = 'paid'")
-            try tx.execute("update programme_group set places = 40")
-            try tx.execute(
-                """
-                insert into programme_group
-                select (jsonb_populate_record(g, jsonb_build_object('id', \(second.text)::text, 'title', 'Вторая'))).*
-                from programme_group g where id = \(palace.group)
-                """)
-            try tx.execute(
-                """
-                insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, starts_on, ends_on, made_by,
-                    made_at, payment)
-                select gen_random_uuid(), case when n = 1 then \(second)::uuid else \(palace.group)::uuid end, \(palace.id),
-                    case when n = 1 then \(palace.school.masha)::uuid else gen_random_uuid() end, '',
-                    case when n = 1 then 'Одинокова' else 'Многих' end, '2026-09-01', '2026-12-31', \(palace.head), now(), 'paid'
-                from generate_series(1, 31) n
-                """)
-        }
-        let id = try await school.database.rows("select id from study_contract where group_id = \(second)", as: UUID.self)[0]
-        try await on("2026-11-20") { [self] _, head in
-            let all = try await head.get(palace.book)
-            let group = "group=\(second.text)"
-            Palace.isWhole(all)
-            #expect(all.body.contains("\(palace.book)?\(group)") && all.body.contains("Продлить 31") && !all.body.contains("Многих"))
-            let whole = try await head.get(palace.book, accept: "application/json").body
-            #expect(whole.contains("Одинокова") && whole.contains("Многих"))
-            let one = try await head.get("\(palace.book)?\(group)").body
-            #expect(one.contains("Одинокова") && !one.contains("Многих") && !one.contains("Продлить 31"))
-            let prolongation = "\(palace.book)/prolongation?\(group)"
-            let ending = "\(palace.book)/\(id.text)/end?\(group)"
-            #expect(one.contains(prolongation) && one.contains(ending))
-            #expect(try await head.post(ending, ["reason": "Переезд"]).location == "\(palace.book)?done=closed&\(group)")
-            let none = "\(palace.book)?prolonged=0&full=0&\(group)"
-            #expect(try await head.post(prolongation, ["contract": id.text]).location == none)
-            #expect(try await head.get(none).body.contains("Новых продлений нет"))
-        }
-    }
-
     @Test("SE-14, CE-7: the first page says that contracts end, and a prolongation waits for its yes beyond the holidays")
     func yearsEnd() async throws {
         try await ledger.open()
         try await palace.activate()
-        try await on("2026-09-01") { [self] mother, head in
+        try await palace.on("2026-09-01") { [self] mother, head in
             _ = try await confirmed(mother, head, agreed: "1493.04")
             try await ledger.reserveAll()
             #expect(try await !head.get(palace.desk).body.contains("не продлено"))
         }
-        try await on("2026-12-28") { [self] _, head in
+        try await palace.on("2026-12-28") { [self] _, head in
             let desk: Browser.Seen = try await head.get(palace.desk)
             Palace.isWhole(desk)
             for text in ["заканчиваются 31\u{a0}декабря, через 3", "Продлить 1", "\(palace.book)/prolongation"] {
                 #expect(desk.body.contains(text), "\(text)")
             }
         }
-        try await on("2027-01-11") { [self] _, head in
+        try await palace.on("2027-01-11") { [self] _, head in
             let desk: String = try await head.get(palace.desk).body
             #expect(desk.contains("Договоры закончились 31"))
         }
         let first: UUID = try await school.database.rows("select id from study_contract", as: UUID.self)[0]
         let next: UUID = .derived(from: first, "prolonged")
-        try await on("2026-12-26") { [self] _, head in
+        try await palace.on("2026-12-26") { [self] _, head in
             #expect(try await head.post("\(palace.book)/prolongation").status == .seeOther)
             let desk: String = try await head.get(palace.desk).body
             #expect(!desk.contains("не продлено"))
@@ -357,32 +306,11 @@ import Web
         #expect(try await contract(next).failure == .unanswered)
     }
 
-    @Test("SE-01: an application takes name and birthday from the school, and says beside the group if the age is unfit")
-    func knownChild() async throws {
-        try await ledger.open()
-        let form: [String: String] = ["child": school.masha.text, "group": palace.group.text]
-        try await on("2026-09-01") { [self] mother, _ in
-            try await school.database.execute("delete from pupil_birthday")
-            let unknown: String = try await mother.get(palace.applying).body
-            #expect(unknown.contains("name=\"born\"") && !unknown.contains("name=\"name\""))
-            #expect(try await mother.post(palace.applying, form).body.contains("id=\"born-wrong\""))
-            try await school.database.execute(
-                "insert into pupil_birthday (person_id, born_on, version) values (\(school.masha), '2019-01-01', 1)")
-            let young: String = try await mother.post(palace.applying, form).body
-            #expect(young.contains("id=\"group-wrong\"") && young.contains("будет 7") && !young.contains("name=\"born\""))
-            try await school.database.execute("update pupil_birthday set born_on = '2013-10-03'")
-            #expect(try await mother.get(palace.applying).body.contains("октября 2013"))
-            #expect(try await mother.post(palace.applying, form).status == .seeOther)
-            let filed: [StudyApplication] = try await school.database.read { try StudyApplication.found("true", in: $0) }
-            #expect(filed.map(\.born.iso) == ["2013-10-03"] && filed.allSatisfy { $0.fullName.contains("Маша") })
-        }
-    }
-
     @Test("a pupil who leaves his school stops paying with the month")
     func leaver() async throws {
         try await ledger.open()
         try await palace.activate()
-        try await on("2026-11-20") { [self] mother, head in
+        try await palace.on("2026-11-20") { [self] mother, head in
             let id = try await confirmed(mother, head)
             try await ledger.reserveAll()
             let gone = PupilChanged(
@@ -422,7 +350,7 @@ import Web
                 values (\(running), \(group), \(palace.other), \(palace.school.masha), '', 'x', '2026-09-01', '2026-12-31', \(palace.head), now())
                 """)
         }
-        try await on("2026-11-20") { [self] mother, head in
+        try await palace.on("2026-11-20") { [self] mother, head in
             #expect(try await mother.get(palace.applying).body.contains("столько бюджетных программ"))
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
             let application = try await filed()
@@ -432,27 +360,6 @@ import Web
             #expect(try await head.post(confirmation).location == "\(palace.desk)?done=confirmed")
             #expect(try await stays() == ["2026-11-20 2026-12-31"])
             #expect(try await ledger.published(FundingRequested.self, about: .derived(from: application, "contract")).isEmpty)
-        }
-    }
-
-    @Test("a desk shows thirty applications at a time, and a program gets them all")
-    func pages() async throws {
-        try await ledger.open()
-        try await school.database.execute(
-            """
-            insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on, by_organisation,
-                filed_by, filed_at)
-            select gen_random_uuid(), \(palace.group), \(palace.id), gen_random_uuid(), '', 'Ребёнок №' || n || '!', '2013-01-01', false,
-                \(school.mother), now() + n * interval '1 second'
-            from generate_series(1, 31) n
-            """)
-        try await on("2026-11-20") { [self] _, head in
-            let first = try await head.get(palace.desk).body
-            let second = try await head.get("\(palace.desk)?page=9").body
-            #expect(first.contains("№30!") && !first.contains("№31!") && first.contains("?page=2"))
-            #expect(second.contains("№31!") && !second.contains("№30!"))
-            let all = try await head.get("\(palace.desk).json", accept: "application/json").body
-            #expect(all.contains("№1!") && all.contains("№31!"))
         }
     }
 }

@@ -84,6 +84,14 @@ struct Palace: Sendable {
         try await school.database.transaction { try WhenCertificateChanges.remember(Received(terms), in: $0) }
     }
 
+    /// Masha's mother and the head of the palace at noon of a day.
+    func on(_ day: String, _ act: @escaping @Sendable (_ mother: Browser, _ head: Browser) async throws -> Void) async throws {
+        try await school.serve(at: try Self.noon(day)) { [self] client in
+            try await act(
+                try await school.reader(school.mother, client, kids: [school.masha]), try await school.reader(head, client))
+        }
+    }
+
     /// Noon of a day.
     static func noon(_ day: String) throws -> Date { SchoolZone.moscow.start(of: try #require(Day(day))) + 43_200 }
 
