@@ -88,6 +88,7 @@ class Walk:
         found: list[Page] = []
         for who in THOROUGH + others:
             found += self.pages_of(who, without=[page for page in found if who in others and page.who not in FAMILY])
+            print(f"{len(found)} pages found, with those of {who}", flush=True)
         return sorted(found)
 
     def pages_of(self, who: str, without: list[Page]) -> list[Page]:
@@ -134,4 +135,5 @@ def bills(
                 if not is_plausible(page, bill):
                     bill = common(bill, meter.bill(open_it, [page.service]))
             found[page] = bill
+        print(f"{len(found)} pages counted, with those of {who}", flush=True)
     return found

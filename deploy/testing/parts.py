@@ -135,8 +135,8 @@ def operations(run: Run, choice: list[str]) -> None:
 
 
 def cost(run: Run, choice: list[str]) -> None:
-    """On the same ports."""
-    pytest(run, "cost of pages", choice, installation(run, "cost", run.ports))
+    """On the same ports. A walk can take longer than a phase may be silent, so what it prints is let through."""
+    pytest(run, "cost of pages", ["-s", *choice], installation(run, "cost", run.ports))
 
 
 def browser(run: Run, choice: list[str]) -> None:
