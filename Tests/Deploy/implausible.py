@@ -21,6 +21,9 @@ QUESTIONS = {
         select meal, sold_at from canteen.sale, lateral (select (sold_at at time zone '{zone}')::time as hour) local
         where received_at <= '{played}' and (sold_at > received_at or meal = 'lunch' and hour not between '11:15' and '15:10'
             or meal = 'breakfast' and hour not between '08:00' and '11:20')""",
+    "the kitchen has called off the meals of the played day": """
+        select from_on, until_on from canteen.meal_break
+        where set_at <= '{played}' and (timestamptz '{played}' at time zone '{zone}')::date between from_on and until_on""",
     "somebody buys before he has come or after he has left": """
         select s.person_id from canteen.sale s where s.received_at <= '{played}'
             and s.day = (timestamptz '{played}' at time zone '{zone}')::date and 'entered' is distinct from (
