@@ -97,8 +97,9 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
 
 def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
     """Builds, since nothing can be compiled by another clock, and becomes the same command at that moment."""
-    if what in INSTALLED:
+    if what in (*INSTALLED, *LONG):
         parts.build(run, None)
+        os.environ.setdefault("ZVONOK_BIN", str(parts.BUILT))
     elif what != "Deploy":
         parts.build(run, names.modules(what, OTHERS) if what else [])
     if run.is_green:
@@ -156,7 +157,9 @@ def main() -> None:
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
     # Debian's `psql` is a Perl script that looks for the real one, which takes longer than most of the tests' questions.
     os.environ["PATH"] = f"{POSTGRES_PROGRAMS}:{os.environ['PATH']}"
-    if what in LONG and (program := LONG[what].program):
+    if what in LONG and LONG[what].begins and "FAKETIME" not in os.environ:
+        arguments.at = f"{datetime.datetime.now(datetime.UTC).date()}T{LONG[what].begins}"
+    elif what in LONG and (program := LONG[what].program):
         os.chdir(ROOT)
         os.execv(program[0], [*program, *arguments.words, *["--running"] * arguments.running])
 

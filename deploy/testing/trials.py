@@ -24,6 +24,8 @@ class Trial:
     installed: Callable[[Run, list[str]], None] | None = None
     #: All of its phases.
     phases: Callable[[Run], None] | None = None
+    #: The time of today, in UTC, at which its program begins by another clock.
+    begins: str = ""
 
 
 #: In the order of `deploy/test All`: the short ones first.
@@ -38,8 +40,9 @@ TRIALS = [
           program=(PYTHON, "Tests/Gates/trial.py")),
     Trial("Summer", "the demo school through two summers; it keeps running after a named stage", "[STAGE]",
           program=(PYTHON, "Tests/Summer/trial.py")),
+    # Late in the demo school's evening: at any other time a bell or a letter's hour would change the pages that it compares.
     Trial("Restore", "each service of the demo restored from a backup, with all pages compared",
-          program=(*PYTEST, "Tests/Operations/restore.py")),
+          program=(*PYTEST, "Tests/Operations/restore.py"), begins="19:05"),
     Trial("Past", "the demo school with its whole past", program=(*PYTEST, "Tests/Deploy/whole_past.py")),
     Trial("Year", "start, demo and day on four dates of a year, by another clock", program=(*PYTEST, "Tests/Deploy/year.py")),
     Trial("Seeds", "all Swift tests, ListFormsTests too, and the generated ones with all their seeds", phases=parts.all_seeds),
