@@ -1,138 +1,48 @@
 """`deploy/test Packages`: a bare Debian 12 becomes a school's server by the lines of the manual, and lives through what they promise.
 
-The tests are one story, in their order. systemd does not run here: `systemctl` beside this file starts the commands of the real units.
+The tests are one story, in their order.
 """
 
-import datetime
 import json
 import lzma
 import os
 import re
-import select
-import shlex
 import shutil
 import subprocess
-import sys
 import time
-from collections.abc import Iterator
-from pathlib import Path
+from collections.abc import Callable, Iterator
 
 import pytest
-from machine import Machine
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Page
+from story import ADDRESS, LINES, ROOT, Story, browser_beside, on_bare_debian, todays_packages
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "Tests" / "Browser"), str(ROOT / "Tests" / "Operations"), str(ROOT / "deploy")]
+# isort: split
+import office
+from conftest import wait_for
+from empty_school import Hour, School, follow, need, register
+from stack.layout import SERVICES
 
-import manual  # noqa: E402
-from conftest import DESK, PASSWORD, press, wait_for  # noqa: E402
-from empty_school import Hour, School, follow, need, register  # noqa: E402
-from stack.layout import SERVICES  # noqa: E402
-from test_access import code_by_the_clock  # noqa: E402
-
-FOLDER = ROOT / ".run-tests" / "packages"
-PACKAGES = ROOT / ".build" / "packages"
-ADDRESS = "https://cabinet.school"
 SCHOOL = School(pupils=60, seed=18)
-LINES = manual.for_packages()
-(DKIM,) = [block for block in manual.blocks(manual.DEPLOY / "manual" / "mail.md", "sh") if "genrsa" in block]
-MAKE_KEY, PRINT_RECORD = DKIM.splitlines()
-(MAIL_SETTINGS,) = manual.blocks(manual.OF_A_MACHINE[0], "yaml")
-
-
-class Story:
-    """The two machines, and what the operator and the curator have learnt so far."""
-
-    def __init__(self, bare: Path) -> None:
-        self.first, self.second = Machine(bare, "first"), Machine(bare, "second")
-        self.typed: set[str] = set()
-        self.invitation = self.login = self.authenticator = ""
-        self.gate: dict[str, str] = {}
-        self.readings = 0
-
-    def type(self, line: str, on: Machine | None = None, values: dict[str, str] | None = None, before: str = "") -> str:
-        """Types a line of the manual, which may be named by its beginning; `values` replace its placeholders."""
-        printed = manual.named(line, LINES)
-        self.typed.add(printed)
-        for placeholder, value in (values or {}).items():
-            printed = printed.replace(placeholder, value)
-        if printed.startswith("apt "):
-            return (on or self.first).run(f"apt-get update -q; {printed}", is_online=True)
-        return (on or self.first).run(f". /usr/share/zvonok/commands.sh; {before} {printed}")
-
-    def sql(self, question: str) -> str:
-        return self.first.run(f"runuser -u postgres -- psql -XAtq zvonok -c {shlex.quote(question)}").strip()
-
-    def sign_in(self, page: Page, login: str, password: str) -> None:
-        page.goto("/identity/sign-in")
-        page.fill("input[name=login]", login)
-        page.fill("input[name=password]", password)
-        press(page, "Enter")
-        self.take_second_step(page)
-
-    def take_second_step(self, page: Page) -> None:
-        """The school requires it: registering sets it up."""
-        is_first = not self.authenticator
-        if is_first:
-            self.authenticator = "".join(page.locator(".code-shown").inner_text().split())
-        page.fill("#code", code_by_the_clock(self.authenticator))
-        press(page, "Enter")
-        if is_first:
-            page.locator("a.btn--main").click()
-        page.wait_for_url(lambda address: "sign-in" not in address)
-
-    def pass_the_turnstile(self) -> None:
-        """The next pupil shows his card, and the turnstile tells it over MQTT with TLS."""
-        self.readings += 1
-        now = datetime.datetime.now(datetime.UTC).isoformat()
-        reading = {"seq": self.readings, "at": now, "card": f"{4_000_000 + 977 * self.readings:010}", "direction": "entered"}
-        certificate = self.first.path("/etc/zvonok/tls/proxy.pem")
-        command = [
-            *self.first.in_network, "mosquitto_pub", "-h", "127.0.0.1", "-p", "8883", "--cafile", certificate,
-            "--insecure", "-u", self.gate["user"], "-P", self.gate["password"], "-i", self.gate["user"], "-q", "1", "-t",
-            self.gate["mqttTopic"], "-m", json.dumps({"boot": 1, "sentAt": now, "readings": [reading]})]
-        wait_for(lambda: subprocess.run(command, capture_output=True, timeout=60).returncode == 0, "the broker takes the reading", 180)
-        wait_for(lambda: self.sql("select count(*) from access.passage") == str(self.readings), "the passage is recorded")
-
-
-def build() -> list[Path]:
-    subprocess.run(["deploy/package"], cwd=ROOT, check=True)
-    return sorted(PACKAGES.glob("*.deb"))
+#: The curator and the director have accounts too.
+RIGHT_BOOKS = "The books are right: 62 accounts"
 
 
 @pytest.fixture(scope="module")
 def story() -> Iterator[Story]:
-    if os.geteuid() != 0:
-        pytest.fail("a Debian in a folder needs root")
-    packages = build()
-    shutil.rmtree(FOLDER, ignore_errors=True)
-    FOLDER.mkdir(parents=True)
-    subprocess.run(["debootstrap", "--variant=minbase", "bookworm", FOLDER / "bare"], check=True, stdout=subprocess.DEVNULL)
-    for package in packages:
-        shutil.copy(package, FOLDER / "bare" / "srv")
-        print(f"{package.name}: {package.stat().st_size / 1e6:.1f} MB")
-    told = Story(FOLDER / "bare")
-    yield told
-    for machine in (told.first, told.second):
-        machine.switch_off()
-        logs = FOLDER.with_name("packages-logs") / machine.root.name
-        shutil.copytree(machine.path("/var/log"), logs, dirs_exist_ok=True, ignore_dangling_symlinks=True)
-    shutil.rmtree(FOLDER)
+    with on_bare_debian("packages", todays_packages) as told:
+        yield told
 
 
 @pytest.fixture(scope="module")
-def page(story: Story) -> Iterator[Page]:
+def new_page(story: Story) -> Iterator[Callable[[], Page]]:
+    with browser_beside(story) as opens:
+        yield opens
+
+
+@pytest.fixture(scope="module")
+def page(new_page: Callable[[], Page]) -> Page:
     """The curator's browser."""
-    program = FOLDER / "chromium"
-    program.write_text(f'#!/bin/sh\nexec {shlex.join(story.first.in_network)} /usr/bin/chromium-headless-shell "$@"\n')
-    program.chmod(0o755)
-    with sync_playwright() as driver:
-        browser = driver.chromium.launch(
-            executable_path=program, args=["--no-sandbox", "--host-resolver-rules=MAP cabinet.school 127.0.0.1"])
-        context = browser.new_context(ignore_https_errors=True, locale="ru-RU", viewport=DESK, base_url=ADDRESS)
-        context.set_default_timeout(60_000)
-        yield context.new_page()
-        browser.close()
+    return new_page()
 
 
 def expect_every_service_to_answer(page: Page) -> None:
@@ -143,10 +53,7 @@ def expect_every_service_to_answer(page: Page) -> None:
 def test_from_bare_debian_to_the_curators_sign_in(story: Story, page: Page) -> None:
     moments = [time.monotonic()]
     story.type("apt install -y ./zvonok-*.deb")
-    story.first.install_systemctl()
-    # What apt does where systemd runs: the broker's first start makes its cookie and the user `guest`.
-    story.first.run("systemctl start postgresql rabbitmq-server nginx")
-    wait_for(lambda: story.first.attempt("echo >/dev/tcp/127.0.0.1/5672").returncode == 0, "Debian's broker listens", 300)
+    story.start_servers()
     moments.append(time.monotonic())
     story.invitation = story.type("zvonok-setup --host").split()[-1]
     moments.append(time.monotonic())
@@ -173,7 +80,7 @@ def test_the_machine_is_as_the_manual_says(story: Story) -> None:
     story.type(". /usr/share/zvonok/commands.sh")
     story.type("ledger check")
     for service in SERVICES:
-        version = first.run(f". /usr/share/zvonok/commands.sh; {service} --version").strip()
+        version = story.command(f"{service} --version").strip()
         assert first.run(f"dpkg-query --show zvonok-{service}").split()[1] == f"1:{version}"
         assert "postgres:" in first.path(f"/usr/share/doc/zvonok-{service}/{service}.yaml").read_text()
         assert story.sql(f"select count(*) from {service}.backup_outcome where not last_failed") == "2"
@@ -213,20 +120,24 @@ def test_the_curator_loads_the_roster_and_a_turnstile_reads_a_card(story: Story,
     story.pass_the_turnstile()
 
 
-def test_a_letter_is_signed_with_a_key_that_only_root_can_read(story: Story) -> None:
-    record = story.first.run(f"{MAKE_KEY} 2>/dev/null; {PRINT_RECORD}").strip()
-    assert story.first.path("/etc/zvonok/dkim.pem").stat().st_mode & 0o077 == 0
-    command = [*story.first.in_network, sys.executable, ROOT / "Tests" / "Support" / "smtp_server.py", "signed", record]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as relay:
-        with open(story.first.path("/etc/zvonok/notifier.yaml"), "a") as config:
-            config.write(MAIL_SETTINGS.replace("587", relay.stdout.readline().strip()) + "  requireTLS: false\n")
+def test_letters_are_signed_with_a_key_that_only_root_can_read(story: Story) -> None:
+    with story.relay() as next_letter:
+        assert story.first.path("/etc/zvonok/dkim.pem").stat().st_mode & 0o077 == 0
         story.first.starts()
         story.first.run("zvonok-setup")
         assert story.first.starts() == ["zvonok-notifier.service"]
         # The curator's address has waited for its confirmation since she registered.
-        assert select.select([relay.stdout], [], [], 180)[0], "no letter came"
-        letter = json.loads(relay.stdout.readline())
-    assert letter["to"] == [f"{story.login}@example.org"] and letter["isSigned"] and ADDRESS in letter["parts"]["text/plain"]
+        letter = next_letter()
+        assert letter["to"] == [f"{story.login}@example.org"] and letter["isSigned"] and ADDRESS in letter["parts"]["text/plain"]
+        office.enter_mother(story)
+        office.expect_a_digest(story, next_letter)
+
+
+def test_the_director_takes_papers_and_the_export(story: Story, new_page: Callable[[], Page]) -> None:
+    director = new_page()
+    story.sign_in(director, office.enter_director(story), who="director")
+    office.expect_the_export(story, director)
+    office.expect_papers(story, director)
 
 
 def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
@@ -238,7 +149,7 @@ def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
 
 def test_one_service_is_upgraded_while_the_others_run(story: Story, page: Page) -> None:
     """The newer package is the same program with one migration more."""
-    unpacked = FOLDER / "newer"
+    unpacked = story.first.root.with_name("newer")
     (older,) = story.first.path("/srv").glob("zvonok-ledger_*.deb")
     subprocess.run(["dpkg-deb", "--raw-extract", older, unpacked], check=True)
     older.unlink()
@@ -325,7 +236,7 @@ def test_backups_drills_and_restores_as_printed(story: Story) -> None:
     story.type("zvonok-restore ledger")
     newest = max(story.first.path("/var/backups/zvonok/ledger").glob("ledger-*.dump")).name
     story.type("zvonok-restore ledger --from", values={"ledger-20261226T020000Z.dump": newest})
-    assert "The books are right: 60 accounts" in story.type("ledger verify")
+    assert RIGHT_BOOKS in story.type("ledger verify")
 
 
 def test_backups_are_encrypted_from_now_on(story: Story) -> None:
@@ -345,10 +256,10 @@ def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) ->
     story.type("zvonok-setup --certificate /etc/zvonok/tls")
     story.type("zvonok-restore all")
     page.context.clear_cookies()
-    story.sign_in(page, story.login, PASSWORD)
+    story.sign_in(page, story.login)
     assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url
     story.pass_the_turnstile()
-    assert "The books are right: 60 accounts" in story.type("ledger verify")
+    assert RIGHT_BOOKS in story.type("ledger verify")
 
 
 def test_the_lines_for_servers_of_ones_own(story: Story) -> None:

@@ -19,7 +19,7 @@ OF_EVERYTHING = ["Deploy", "Released", "Browser"]
 def test_every_file_with_tests_belongs_to_everything_or_to_a_trial():
     folders = [*OF_EVERYTHING, *(trial.name for trial in TRIALS if trial.installed)]
     played = {file for folder in folders for file in (ROOT / "Tests" / folder).glob("test_*.py")}
-    played |= {ROOT / trial.program[-1] for trial in TRIALS if trial.program}
+    played |= {ROOT / word for trial in TRIALS for word in trial.program}
     written = {file for file in files("Tests/*.py") if file.name == "trial.py" or re.search(r"(?m)^def test_", file.read_text())}
     assert written - played == set()
 

@@ -1,7 +1,8 @@
-"""The programs of the releases from which the cluster is upgraded."""
+"""The programs of the releases from which the cluster and the packages are upgraded."""
 
 import gzip
 import json
+import os
 import subprocess
 from pathlib import Path
 
@@ -12,9 +13,9 @@ from stack.servers import Failed
 COMMITS = ["3a52811", "840b9156"]
 
 
-def verify(folder: Path) -> None:
-    """Refuses a folder whose programs have other commands than one of the releases had."""
-    fitting = COMMITS
+def verify(folder: Path, commits: list[str] = COMMITS) -> None:
+    """Refuses a folder whose programs have other commands than one of these releases had."""
+    fitting = commits
     for service in SERVICES:
         program = folder.resolve() / service.capitalize()
         if not program.is_file():
@@ -22,22 +23,31 @@ def verify(folder: Path) -> None:
         said = subprocess.run([program, "--experimental-dump-help"], capture_output=True, text=True)
         fitting = [commit for commit in fitting if said.returncode == 0 and json.loads(said.stdout) == kept_help(commit, service)]
         if not fitting:
-            raise Failed(f"{program} is not of {' or '.join(COMMITS)}: its commands are not those that Tests/Released keeps")
+            raise Failed(f"{program} is not of {' or '.join(commits)}: its commands are not those that Tests/Released keeps")
 
 
 def kept_help(commit: str, service: str) -> object:
     return json.loads(gzip.decompress((ROOT / "Tests" / "Released" / commit / f"help-{service}.json.gz").read_bytes()))
 
 
-def build(commit: str) -> Path:
-    """Builds its six programs beside the checkout's own; gives their folder."""
-    source = ROOT / f".build-{commit}"
-    if not (source / "Package.swift").exists():
+def sources(commit: str) -> Path:
+    """Its files, in a folder beside the checkout's own build."""
+    folder = ROOT / f".build-{commit}"
+    if not (folder / "Package.swift").exists():
         archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True)
         if archive.returncode != 0:
-            raise Failed(f"this clone does not have {commit}: git fetch --unshallow, or name its programs with --old")
-        source.mkdir(exist_ok=True)
-        subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
+            raise Failed(f"this clone does not have {commit}: git fetch --unshallow")
+        folder.mkdir(exist_ok=True)
+        subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+    return folder
+
+
+def build(commit: str) -> Path:
+    """Builds its six programs, unless `ZVONOK_BIN_` with the commit behind it names ready ones; gives their folder."""
+    if ready := os.environ.get(f"ZVONOK_BIN_{commit}"):
+        verify(Path(ready), [commit])
+        return Path(ready).resolve()
+    source = sources(commit)
     print(f"building {commit} (the first time takes minutes)", flush=True)
     for service in SERVICES:
         if subprocess.run(["swift", "build", "--product", service.capitalize()], cwd=source).returncode != 0:

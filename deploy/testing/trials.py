@@ -50,8 +50,8 @@ TRIALS = [
     Trial("Cluster", "a school day while machines are killed, frozen and cut off, as deploy/cluster; as root", "[FAULT …]",
           program=("deploy/cluster",)),
     Trial("Cluster upgrade", "a school day while each of the last two releases is upgraded in a random order; as root"),
-    Trial("Packages", "the Debian packages, installed and set up on a bare Debian as the manual says; as root",
-          program=(*PYTEST, "Tests/Deploy/packages.py")),
+    Trial("Packages", "the Debian packages on a bare Debian as the manual says, and over those of the last release; as root",
+          program=(*PYTEST, "Tests/Deploy/packages.py", "Tests/Deploy/released_packages.py")),
 ]
 
 if __name__ == "__main__":

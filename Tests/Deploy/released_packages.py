@@ -1,0 +1,111 @@
+"""`deploy/test Packages`: a school that was set up from the last release's packages installs today's over them.
+
+The tests are one story, in their order.
+"""
+
+import json
+import os
+import shutil
+import subprocess
+import uuid
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page
+from story import Story, browser_beside, on_bare_debian, todays_packages
+
+# isort: split
+import office
+from clustering import release
+from conftest import PASSWORD, sign_in, wait_for
+from stack.layout import SERVICES
+
+PUPILS = [("P1", "Агеев", "Иван"), ("P2", "Белов", "Олег"), ("P3", "Власов", "Пётр")]
+POST = """async ([address, form]) => (await fetch(address, {method: "POST", body: new URLSearchParams(form)})).status"""
+
+
+def released_packages() -> list[Path]:
+    """As that commit's own script packs them."""
+    commit = release.COMMITS[-1]
+    sources = release.sources(commit)
+    subprocess.run(["deploy/package"], cwd=sources, env=os.environ | {"ZVONOK_BIN": str(release.build(commit))}, check=True)
+    return sorted((sources / ".build" / "packages").glob("*.deb"))
+
+
+@pytest.fixture(scope="module")
+def story() -> Iterator[Story]:
+    with on_bare_debian("released-packages", released_packages) as told:
+        yield told
+
+
+@pytest.fixture(scope="module")
+def director(story: Story) -> Iterator[Page]:
+    with browser_beside(story) as new_page:
+        yield new_page()
+
+
+def top_up(story: Story, director: Page, receipt: str) -> None:
+    """A hundred roubles at the cash desk. The same receipt makes the same form."""
+    form = {"id": str(uuid.uuid5(uuid.NAMESPACE_OID, receipt)), "amount": "100", "receipt": receipt}
+    address = f"/ledger/children/{office.first_to_pass(story, 'p.id')}/top-ups"
+    wait_for(lambda: director.evaluate(POST, [address, form]) == 200, "the cash desk takes the money", 60)
+
+
+def balance(story: Story) -> int:
+    return int(story.sql("select sum(balance) from ledger.meals_account"))
+
+
+def test_a_school_works_on_the_last_release(story: Story, director: Page) -> None:
+    story.type("apt install -y ./zvonok-*.deb")
+    story.start_servers()
+    story.type("zvonok-setup --host")
+    school = story.sql("select code from identity.school")
+    office.bring(story, "identity import-roster --wait", "classes", "school,class", f"{school},5А")
+    office.bring(
+        story, "identity import-roster --wait", "pupils", "school,class,pupil_number,surname,given_name,patronymic,gender,birth_date",
+        *(f"{school},5А,{number},{surname},{name},Ильич,m,2015-03-04" for number, surname, name in PUPILS))
+    office.bring(
+        story, "access import-cards --wait", "cards", "person_number,kind,number",
+        *(f"{number},serviceCard,{4_000_000 + 977 * place:010}" for place, (number, _, _) in enumerate(PUPILS, 1)))
+    story.gate = json.loads(story.type("access register-device").splitlines()[-1])
+    story.pass_the_turnstile()
+    office.enter_mother(story)
+    sign_in(director, office.enter_director(story), PASSWORD)
+    top_up(story, director, "1")
+    assert balance(story) == 100_00
+
+
+def test_apt_and_one_command_upgrade_it(story: Story) -> None:
+    story.first.run("rm zvonok-*.deb")
+    for package in todays_packages():
+        shutil.copy(package, story.first.path("/srv"))
+    story.first.starts()
+    story.type("apt install -y ./zvonok-ledger_", values={"ledger_": ""})
+    said = story.type("zvonok-setup")
+    print(said)
+    assert all(f"{service} is backed up" in said for service in SERVICES)
+    restarted = [service for unit in story.first.starts() for service in SERVICES if unit == f"zvonok-{service}.service"]
+    assert sorted(restarted) == sorted(SERVICES) and restarted[-1] == "identity"
+    for service in SERVICES:
+        assert story.first.run(f"dpkg-query --show zvonok-{service}").split()[1] == f"1:{story.command(f'{service} --version').strip()}"
+    assert "backed up" not in story.type("zvonok-setup") and story.first.starts() == []
+
+
+def test_session_turnstile_and_money_go_on(story: Story, director: Page) -> None:
+    assert director.goto("/identity/profile").status == 200 and "sign-in" not in director.url
+    story.pass_the_turnstile()
+    top_up(story, director, "1")
+    assert balance(story) == 100_00, "a form that is sent again after the upgrade moves no money"
+    top_up(story, director, "2")
+    assert balance(story) == 200_00
+    # The curator and the director have accounts too.
+    assert f"The books are right: {len(PUPILS) + 2} accounts" in story.type("ledger verify")
+
+
+def test_it_gives_papers_the_export_and_a_digest(story: Story, director: Page) -> None:
+    office.expect_the_export(story, director)
+    office.expect_papers(story, director)
+    with story.relay() as next_letter:
+        story.type("zvonok-setup")
+        office.expect_a_digest(story, next_letter)
