@@ -52,8 +52,6 @@ struct ImportSubsidies {
             do {
                 let isNew = try await database.transaction { try Self.enter(row, in: $0, outbox, at: now) }
                 if isNew { report.entered += 1 } else { report.known += 1 }
-            } catch let refusal as SubsidyRefused {
-                report.bad.append("line \(row.line): \(refusal)")
             } catch let refusal as LineRefused {
                 report.bad.append("line \(row.line): \(refusal)")
             }
@@ -75,11 +73,23 @@ struct ImportSubsidies {
             throw LineRefused(description: "no account «\(code)»")
         }
         guard try !transaction.hasSubsidy(account.id, certificate: row["certificate"]) else { return false }
-        try GrantSubsidy(
-            id: .derived(from: account.id, "subsidy.\(row["certificate"])"), child: account.personID, title: row["title"],
-            certificate: row["certificate"], issuer: row["issuer"], validFrom: from, validUntil: until, purpose: purpose,
-            amount: amount, rhythm: rhythm, by: nil
-        ).run(in: transaction, outbox, at: now)
+        do {
+            try GrantSubsidy(
+                id: .derived(from: account.id, "subsidy.\(row["certificate"])"), child: account.personID, title: row["title"],
+                certificate: row["certificate"], issuer: row["issuer"], validFrom: from, validUntil: until, purpose: purpose,
+                amount: amount, rhythm: rhythm, by: nil
+            ).run(in: transaction, outbox, at: now)
+        } catch let refusal as SubsidyRefused {
+            let reason: String =
+                switch refusal {
+                case .incomplete: "title, certificate and issuer must each have 1 to \(GrantSubsidy.longestText) characters"
+                case .notAnAmount: "amount must be above 0 and at most \(GrantSubsidy.most.kopecks / 100) roubles"
+                case .termOutOfOrder: "valid_until is before valid_from"
+                case .noAccount: "no account «\(code)»"
+                case .certificateKnown, .repeatedWithOtherContents, .noSubsidy: "the child has another subsidy by this certificate"
+                }
+            throw LineRefused(description: reason)
+        }
         return true
     }
 }

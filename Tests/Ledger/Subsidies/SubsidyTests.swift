@@ -228,6 +228,7 @@ import Testing
             """)
         let first = try await ImportSubsidies(table).run(school.database, at: school.now)
         #expect(first.entered == 2 && first.known == 0 && first.bad.count == 3)
+        #expect(first.bad.contains("line 5: valid_until is before valid_from"), "\(first.bad)")
         let again = try await ImportSubsidies(table).run(school.database, at: school.now)
         #expect(again.entered == 0 && again.known == 2)
         let count = try await school.database.transaction { [school] in
