@@ -21,6 +21,13 @@ struct PastPlaces: Sendable, Equatable {
 
     func place(on day: Day) -> Place { past.first { day < $0.until }?.place ?? present }
 
+    /// The classes that may have given him marks within these days although he had left: a move may be dated back.
+    ///
+    /// Those that he left more than two months before are not among them, so that a week costs the same in his tenth year.
+    func formerClasses(from: Day, to: Day) -> Set<UUID> {
+        Set(past.filter { from - 62 <= $0.until && $0.until <= to }.map(\.place.classID))
+    }
+
     /// The places of a stretch of days, each once.
     func places(from: Day, to: Day) -> [Place] {
         var found: [Place] = []

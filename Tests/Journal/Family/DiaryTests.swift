@@ -1,3 +1,5 @@
+import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -19,7 +21,11 @@ import Web
             let subject: String
             let text: String
         }
+        struct Mark: Decodable {
+            let value: String
+        }
         struct Row: Decodable {
+            let mark: Mark?
             let subject: String
             let homework: String
             let due: [Task]
@@ -123,6 +129,37 @@ import Web
             #expect(try await masha.post(tick, ["done": "1"]).status == .seeOther)
             #expect(try await masha.post(tick, ["done": "0"]).status == .seeOther)
             #expect(try await boxes(masha) == ["false"])
+        }
+    }
+
+    @Test(
+        "JR-01: a mark stays in the diary, once, whatever day the move to another class is dated",
+        arguments: ["2026-11-10", "2026-11-16", "2026-11-18", "2026-11-20", "2026-11-21"])
+    func markOfFormerClass(firstDay: String) async throws {
+        try await school.story { [school] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let form = ["topic": "Листья", "cell-\(school.masha.text)": "4", "cell-\(school.egor.text)": "5"]
+            #expect(try await teacher.post(school.lesson, form).status == .seeOther)
+            let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
+            #expect(try await teacher.post(wednesday, ["cell-\(school.egor.text)": "3"]).status == .seeOther)
+            let (other, since) = (UUID.v7(), try #require(Day(firstDay)))
+            let move = PupilChanged(
+                personID: school.masha, version: 2, schoolID: school.school, classID: other, accountNumber: "0270000001",
+                pupilCode: "I44F2EUE1", since: since,
+                pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, from: nil, until: since - 1)])
+            try await school.database.transaction { tx in
+                try Directory.apply(
+                    [Told(ClassChanged(classID: other, schoolID: school.school, version: 1, grade: 7, letter: "А"))], in: tx)
+                try Directory.apply([Told(move)], in: tx)
+            }
+            let page = try JSONDecoder().decode(Page.self, from: Data(try await mother.get(school.diary + ".json").body.utf8))
+            let marks = (page.left + page.right).flatMap { day in
+                day.lessons.compactMap(\.mark).map { "\(day.date.prefix(2)): \($0.value)" }
+            }
+            #expect(marks == ["20: 4"])
+            let notes = try await mother.get(school.diary).body.ranges(of: "в прежнем классе").count
+            #expect(notes == (firstDay <= "2026-11-20" ? 1 : 0))
         }
     }
 

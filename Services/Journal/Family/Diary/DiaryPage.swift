@@ -126,17 +126,18 @@ extension DiaryPage {
         let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
         let last =
             [7, 6].first { !clubs[$0 - 1].isEmpty || !trips[$0 - 1].isEmpty }
-            ?? (read.slots(on: monday + 5).isEmpty ? 5 : 6)
+            ?? (read.slots(on: monday + 5).isEmpty && read.rowsOfFormerClasses(on: monday + 5, visit).isEmpty ? 5 : 6)
         var days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
             let day = monday + offset
             let classID = read.places?.place(on: day).classID ?? child
-            let rows = read.slots(on: day).map { slot -> Row in
+            var rows = read.slots(on: day).map { slot -> Row in
                 let bell = slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
                 let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
                 row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
                 return row
             }
+            rows += read.rowsOfFormerClasses(on: day, visit)
             func said(_ isForParentsOnly: Bool) -> [Said] {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
             }

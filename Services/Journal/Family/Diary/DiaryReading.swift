@@ -59,7 +59,9 @@ struct DiaryReading: Sendable {
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
         timetables = homes.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
-        written = try WrittenLesson.of(timetables, clubs: ownClubs.groups.map(\.id), from: monday, to: sunday, in: tx)
+        // Like clubs, former classes are read without a timetable.
+        let former: Set<UUID> = past?.formerClasses(from: monday, to: sunday) ?? []
+        written = try WrittenLesson.of(timetables, clubs: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
         cells = try LessonCells.of(written.values.flatMap(\.keys), only: id, in: tx).compactMapValues { $0[id] }
         clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
         guard places != nil else { return }
@@ -99,6 +101,29 @@ struct DiaryReading: Sendable {
         guard let classID = places?.place(on: day).classID, let timetable = timetables[classID] else { return [] }
         let all = timetable.slots(of: classID, on: day, written: written[classID]?.values.filter { $0.day == day } ?? [], all: true)
         return groups.own(all, of: child.id, in: classID, on: day, by: timetable)
+    }
+
+    /// Returns the rows of a day's lessons that gave him a mark in a class which he has left.
+    /// A move may be dated the day of such a lesson, or before it.
+    func rowsOfFormerClasses(on day: Day, _ visit: Visit) -> [DiaryPage.Row] {
+        guard let places else { return [] }
+        let classID: UUID = places.place(on: day).classID
+        let former: Set<UUID> = places.formerClasses(from: day, to: day).subtracting([classID])
+        guard !former.isEmpty else { return [] }
+        let shown: Set<UUID> = Set(slots(on: day).map { $0.key(in: classID, on: day).lessonID })
+        let marked: [WrittenLesson] = former.flatMap { written[$0, default: [:]].values }.filter {
+            $0.day == day && !shown.contains($0.id) && cells[$0.id]?.marks.isEmpty == false
+        }
+        // Two former classes may have had a lesson together.
+        return Dictionary(grouping: marked, by: \.id).compactMap(\.value.first).sorted { $0.number < $1.number }.map { lesson in
+            let id: String = "l-\(lesson.id.text)"
+            let history: String = MarkStory.address(of: child.id, lesson: lesson.id)
+            let marks: [DiaryPage.Mark] = cells[lesson.id].map { DiaryPage.Mark.all($0, lesson, id: id, history: history, visit) } ?? []
+            return DiaryPage.Row(
+                number: lesson.number, subject: lesson.subject, homework: "", due: [], topic: lesson.topic, mark: marks.first,
+                others: Array(marks.dropFirst()), absence: nil, absenceSign: nil, isNow: false, rowID: id,
+                change: ChangeNote(instead: nil, isOff: false, words: visit.tr("in the former class")))
+        }
     }
 
     func short(on day: Day, in classID: UUID, _ visit: Visit) -> String? {
