@@ -74,11 +74,13 @@ package struct WrittenLesson: Sendable, Equatable {
 
     /// The same of several classes and clubs in one statement, by class or club. Of their parts, those count that the timetable knows.
     ///
-    /// - Parameter timetables: by class.
+    /// - Parameters:
+    ///   - timetables: by class.
+    ///   - others: clubs and classes that are read without a timetable.
     static func of(
-        _ timetables: [UUID: SchoolTimetable], clubs: [UUID] = [], from: Day, to: Day, in transaction: borrowing Transaction
+        _ timetables: [UUID: SchoolTimetable], and others: [UUID] = [], from: Day, to: Day, in transaction: borrowing Transaction
     ) throws -> [UUID: [UUID: WrittenLesson]] {
-        guard !timetables.isEmpty || !clubs.isEmpty else { return [:] }
+        guard !timetables.isEmpty || !others.isEmpty else { return [:] }
         var classesOfParts: [UUID: [UUID]] = [:]
         for (schoolClass, timetable) in timetables {
             for part in timetable.partIDs(of: schoolClass) { classesOfParts[part, default: []].append(schoolClass) }
@@ -86,11 +88,13 @@ package struct WrittenLesson: Sendable, Equatable {
         let lessons = try found(
             """
             \(columns) where day between \(from) and \(to)
-                and (class_id = any(\(Array(timetables.keys) + clubs)) or group_id = any(\(Array(classesOfParts.keys))))
+                and (class_id = any(\(Array(timetables.keys) + others)) or group_id = any(\(Array(classesOfParts.keys))))
             """, in: transaction)
         var written: [UUID: [UUID: WrittenLesson]] = [:]
         for lesson in lessons {
-            if timetables[lesson.classID] != nil || clubs.contains(lesson.classID) { written[lesson.classID, default: [:]][lesson.id] = lesson }
+            if timetables[lesson.classID] != nil || others.contains(lesson.classID) {
+                written[lesson.classID, default: [:]][lesson.id] = lesson
+            }
             for schoolClass in lesson.groupID.flatMap({ classesOfParts[$0] }) ?? [] { written[schoolClass, default: [:]][lesson.id] = lesson }
         }
         return written

@@ -59,9 +59,8 @@ struct DiaryReading: Sendable {
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
         timetables = homes.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
-        // Like clubs, former classes are read without a timetable.
         let former: Set<UUID> = past?.formerClasses(from: monday, to: sunday) ?? []
-        written = try WrittenLesson.of(timetables, clubs: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
+        written = try WrittenLesson.of(timetables, and: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
         cells = try LessonCells.of(written.values.flatMap(\.keys), only: id, in: tx).compactMapValues { $0[id] }
         clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
         guard places != nil else { return }
