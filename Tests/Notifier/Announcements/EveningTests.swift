@@ -178,6 +178,8 @@ import Testing
             #expect(try await SettleEvenings(school.parts()).settle(at: Date()) == 1)
             let letters: [String] = try await school.database.rows("select body_text from letter", as: String.self)
             #expect(letters.count { $0.contains("в другом классе") } == 1)
+            #expect(try await mother.get(page).status == .notFound)
+            #expect(!letters.contains { $0.contains("в другом классе") && $0.contains(page) })
             #expect(try await subjects(school, to: school.mother(0)) == ["Ваша встреча с учителем отменена"])
         }
     }
@@ -228,6 +230,8 @@ import Testing
             #expect(try await round.settle(at: Date()) == 0)
             #expect(try await values("time", "booked", both[loser], page) == ["18:00"])
             #expect(try await subjects(school, to: parents[loser]) == ["У учителя освободилось время"])
+            let told: [String] = try await school.database.rows("select body from message", as: String.self)
+            #expect(told.contains { $0.hasSuffix(page) })
             try await both[loser].post("\(page)/release", [wishes[loser]])
             #expect(try await values("time", "booked", both[loser], page).isEmpty)
         }

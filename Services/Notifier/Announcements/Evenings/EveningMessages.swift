@@ -14,7 +14,8 @@ struct EveningMessages: Sendable {
         try send(evening, from: meeting.pair.teacher, to: details.parents, at: now, in: tx) { words in
             let advice: String = words.tr(
                 "You were on the waiting list, and this time is now yours. If it does not suit you, give it up.")
-            return (words.tr("A time with the teacher has come free"), details.line(words) + "\n" + advice)
+            let text: String = details.line(words) + "\n" + advice + link(to: evening)
+            return (words.tr("A time with the teacher has come free"), text)
         }
     }
 
@@ -24,13 +25,16 @@ struct EveningMessages: Sendable {
     ) throws {
         let details: Details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: writer, to: details.parents, at: now, in: tx) { words in
+            // The evening's page is closed to a family that is no longer invited.
             let reason: String =
                 details.isInvited
-                ? words.tr("The teacher cannot meet you at this time.")
+                ? words.tr("The teacher cannot meet you at this time.") + link(to: evening)
                 : words.tr("The child is now in another class, and these meetings are for the former one.")
             return (words.tr("Your meeting with the teacher is cancelled"), details.line(words) + "\n" + reason)
         }
     }
+
+    private func link(to evening: Evening) -> String { "\n\n" + copies.publicAddress + evening.address }
 
     private struct Details {
         let parents: [UUID]
@@ -67,12 +71,11 @@ struct EveningMessages: Sendable {
             let said = compose(Words(catalogue: copies.pages.catalogue, language: language, zone: evening.zone))
             let to: AddressBook.Addressees = AddressBook.Addressees(
                 people: Dictionary(uniqueKeysWithValues: same.map { ($0, true) }), schools: [evening.schoolID])
-            let text: String = said.text + "\n\n" + copies.publicAddress + evening.address
-            try SendMessage.write(id, said.title, text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
+            try SendMessage.write(id, said.title, said.text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
             // Messages are not mailed by default, so this goes the way that the invitation went.
             try copies.send(
                 SendCopies.Said(
-                    id: id, kind: .announcement, title: said.title, text: text, from: name, school: evening.schoolID,
+                    id: id, kind: .announcement, title: said.title, text: said.text, from: name, school: evening.schoolID,
                     place: Routes.address("/notifier/messages/{message}", id)),
                 to: same, at: now, in: tx)
         }
