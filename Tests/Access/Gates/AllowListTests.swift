@@ -51,6 +51,16 @@ import Testing
         #expect(try await site.count("device where clock_ahead_seconds = 500 and last_seen_at > now() - interval '30 minutes'") == 1)
     }
 
+    @Test("AX-02: a new gate gets its list in the round that makes it, whatever the clock shows", arguments: [0, 3e-7, 7e-7])
+    func firstRound(fraction: TimeInterval) async throws {
+        let site = SchoolWithLists()
+        site.now += fraction
+        try await site.register("here")
+        try await site.place([masha], at: site.school)
+        try await site.issue("AA0001", to: masha)
+        #expect(try await site.sent().flatMap(\.part.add).map(\.card) == ["AA0001"])
+    }
+
     @Test("AX-02, AX-04: lists follow issue, block, a temporary card and its end, moving, leaving, staff and erasure")
     func follows() async throws {
         let site = SchoolWithLists()

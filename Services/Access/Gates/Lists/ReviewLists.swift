@@ -30,10 +30,11 @@ struct ReviewLists {
                 let settings = own[0].settings
                 let contents = ListContents(of: cards, as: settings.cards, withShortCodes: settings.make.takesShortCodes, on: today)
                 let list = try store(contents, as: key, users: users, in: tx)
+                // Not due at `now`, which the database may round up: the gate would then wait for the next round.
                 try tx.execute(
                     """
                     insert into list_delivery as known (device_id, school_id, list_id, due_at)
-                    select unnest(\(own.map(\.id))), \(school)::uuid, \(list)::uuid, \(now)::timestamptz
+                    select unnest(\(own.map(\.id))), \(school)::uuid, \(list)::uuid, 'epoch'::timestamptz
                     on conflict (device_id) do update set
                         list_id = excluded.list_id, held = null, confirmed_at = null, sent = null, attempts = 0, requests = 0, due_at = excluded.due_at
                     where known.list_id <> excluded.list_id
