@@ -71,7 +71,10 @@ extension PrivateNodeTests {
                             do {
                                 try await publisher.publish(numbered(confirmed..<(confirmed + 50), to: exchange))
                                 confirmed += 50
-                            } catch is PublishFailure {}
+                            } catch is PublishFailure {
+                            } catch is CancellationError {
+                                // The last batch was still waiting for its confirms, and does not count.
+                            }
                         }
                         return confirmed
                     }
