@@ -264,7 +264,7 @@ private let epochOffset: Int64 = 946_684_800
 
 extension Date: Column {
     public static var postgresType: PostgresType { .timestamptz }
-    /// Microseconds; what is finer is cut.
+    /// Rounded to a microsecond, so a moment may come back later than it was.
     public func encode(into bytes: inout [UInt8]) -> Bool {
         let seconds = timeIntervalSince1970 - Double(epochOffset)
         Int64((max(-2e11, min(9e12, seconds)) * 1_000_000).rounded()).append(to: &bytes)
