@@ -68,6 +68,9 @@ import Testing
         #expect(try await [school.said(SchoolChanged.name), school.said(RightsChanged.name)] == [2, 1], "repeated, it says all again")
         try await place(["demo"], in: nil)
         #expect(try await registers() == alone)
+
+        _ = try await found("second", asSchool: true)
+        #expect(try await school.database.read { try SchoolCurator.theOnlyOne(in: $0) } == nil, "two schools have no only curator")
     }
 
     @Test("CE-1: founding again corrects the zone only where one is given, and never takes another municipality's code")
