@@ -3,10 +3,15 @@
 from __future__ import annotations
 
 import budgets
+from earlier_years import go_back_to_first_year
 from meter import Bill, Meter, total
 from other_schools import add_schools
+from restarts import stopped
 from school import Demo
 from walk import Page, bills
+
+#: Openings after which the server has settled on its plans: it does so at a statement's sixth run on a connection.
+SETTLING = 12
 
 
 def growth(before: Bill, after: Bill) -> dict[str, str]:
@@ -37,6 +42,12 @@ def test_a_page_reads_no_more_rows_beside_three_other_schools(demo: Demo, meter:
     assert demo.ask("select count(*) = 4 * count(*) filter (where substr(id::text, 15, 1) = '0') from journal.lesson") == [["t"]]
     pages = [page for page in alone if not budgets.may_grow(page)]
     among = bills(demo, meter, pages, is_plausible=lambda page, bill: budgets.is_kept(page, bill) and not growth(alone[page], bill))
-    grown = {text: f"{page}: {rows}" for page, bill in among.items() for text, rows in growth(alone[page], bill).items()}
+    suspects = [page for page, bill in among.items() if growth(alone[page], bill)]
+    # The plan for any values may read more of the school's own rows than the plan of a first run, with or without other schools.
+    with stopped(demo):
+        go_back_to_first_year(demo)
+    settled = {page: alone[page] | bill for page, bill in bills(demo, meter, suspects, warming=SETTLING).items()}
+    grown = {text: f"{page}: {rows}" for page in suspects for text, rows in growth(alone[page], among[page]).items()
+             if text in growth(settled[page], among[page])}
     assert not grown, "\n".join(f"{where}: {text[:300]}" for text, where in grown.items())
     assert not [str(page) for page, bill in among.items() if not budgets.is_kept(page, bill)]
