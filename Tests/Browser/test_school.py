@@ -128,6 +128,20 @@ def test_the_guard_sees_who_is_inside_at_once(visitor, demo, family, gate):
     expect(page.locator("html")).to_have_attribute("data-untouched", "yes")
 
 
+def test_the_log_leads_past_no_passage(visitor, demo):
+    """AX-02: the way to earlier passages appears once all of this page's are shown."""
+    school, day = demo.ask("select school_id, day from access.passage group by 1, 2 order by count(*) desc limit 1")[0]
+    page = visitor("guard", PHONE).go(f"/access/schools/{school}/log?day={day}")
+    earlier, shown = page.get_by_role("link", name="Более ранние проходы"), page.locator("#lines > li:visible")
+    for ways_back in (0, 1):
+        expect(shown).to_have_count(15)
+        expect(earlier).to_have_count(0)
+        expect(page.locator(".pager [rel=prev]:visible")).to_have_count(ways_back)
+        page.get_by_role("button", name="Показать ещё (15)").click()
+        expect(shown).to_have_count(30)
+        earlier.click()
+
+
 def test_registration_by_code_with_two_children(visitor, demo):
     """ID-05 to ID-13: the curator prints the codes, a mother registers with one and adds her second child by its own."""
     children = {}

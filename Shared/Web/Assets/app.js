@@ -472,8 +472,12 @@ for (const list of document.querySelectorAll("[data-first]")) {
   if (rest.length < 3 || rest.some((row) => row.matches(":target") || row.querySelector(":target, [aria-invalid]"))) continue;
   const button = Object.assign(document.createElement("button"), { type: "button", className: "btn" });
   const below = Object.assign(document.createElement("p"), { className: "acts" });
+  // The way to the next page waits until this one is shown whole, or it would lead past rows that nobody saw.
+  const next = (list.closest("form") || list).nextElementSibling;
+  const onward = next?.matches(".pager") && (next.querySelector("[rel=prev]") ? next.querySelector("[rel=next]") : next);
   const hide = () => {
     for (const row of rest) row.hidden = true;
+    if (onward) onward.hidden = rest.length > 0;
     button.textContent = `${document.body.dataset.more} (${rest.length})`;
     below.hidden = !rest.length;
   };
