@@ -74,7 +74,9 @@ struct Cancelling: Encodable, Sendable {
             return visit.tr("%@: is taken off the class as if never admitted, and signs in no more.", name)
         }
         guard listed.from != listed.to else { return visit.tr("%@: stays in the same class.", name) }
-        return visit.tr("%@: is back in %@, as if never away from it.", name, listed.from?.text ?? "—")
+        return visit.tr(
+            "%@: is back in %@. Places in groups and meetings with teachers that the move ended do not come back.",
+            name, listed.from?.text ?? "—")
     }
 }
 

@@ -38,7 +38,7 @@ import Testing
             #expect(try await school.rights("P1")?.ended == true)
             let page = try await browser.get(order).body
             #expect(
-                page.contains("&lt;школа&gt;") && page.contains("вернётся в")
+                page.contains("&lt;школа&gt;") && page.contains("вернётся в") && page.contains("не восстановятся")
                     && page.contains("/journal/schools/\(office.id.text)/leavers/"))
             let printed = try await PrintedText.pages(of: try await browser.bytes(order + "/order.pdf")).joined()
             for text in ["114-у", "Отчислить из школы", "Ветрова", "В-2", "Тверь"] { #expect(printed.contains(text), "\(text)") }
