@@ -87,13 +87,24 @@ extension Directory {
 
     private static let childColumns: SQL = "select \(childFields) from directory_pupil p \(childJoins)"
 
-    /// The same columns for a list: each class and each school is read once, not once for each pupil.
-    private static func childList(where condition: SQL, names: SQL = "left join directory_person n on n.id = p.id") -> SQL {
+    /// The same columns for a list. Classes are read by school, and so are the names where over 100 of a school's pupils are asked for:
+    /// that costs a twentieth of looking each up. Any other name, also one that is filed under another school, is looked up by itself.
+    private static func childList(where condition: SQL) -> SQL {
         """
         with p as materialized (select * from directory_pupil p where \(condition)),
-            c as materialized (select id, school_id, grade, letter, ended from directory_class where id = any(array(select class_id from p))),
-            s as materialized (select id, time_zone from directory_school where id = any(array(select school_id from p)))
-        select \(childFields) from p left join c on c.id = p.class_id left join s on s.id = p.school_id \(names)
+            asked as materialized (select school_id, count(*) as pupils from p group by school_id),
+            c as materialized (
+                select id, school_id, grade, letter, ended from directory_class where school_id = any(array(select school_id from asked))),
+            s as materialized (select id, time_zone from directory_school where id = any(array(select school_id from asked))),
+            own as materialized (
+                select id, surname, given_name, patronymic, gender, accent from directory_person
+                where school_id = any(array(select school_id from asked where pupils > 100)))
+        select \(childFields) from p left join c on c.id = p.class_id left join s on s.id = p.school_id left join own on own.id = p.id
+        left join lateral (
+            select own.surname, own.given_name, own.patronymic, own.gender, own.accent where own.id is not null
+            union all
+            (select surname, given_name, patronymic, gender, accent from directory_person where id = p.id and own.id is null limit 1)
+        ) n on true
         """
     }
 
@@ -201,9 +212,10 @@ extension Directory {
     /// The same of several classes, by class; one without pupils is not there.
     public static func pupils(ofClasses classes: [UUID], in tx: borrowing Transaction) throws -> [UUID: [ChildRecord]] {
         guard !classes.isEmpty else { return [:] }
+        // Sorted, so that a read which asks for the same classes again is answered from its memory.
         let pupils = try childRows(
             """
-            \(childList(where: "p.class_id \(classes.matched) and not p.ended"))
+            \(childList(where: "p.class_id \(classes.sorted().matched) and not p.ended"))
             order by \(childOrder)
             """, in: tx)
         return pupils.labelled(byClass: true).reduce(into: [:]) { byClass, pupil in
@@ -213,18 +225,9 @@ extension Directory {
 
     /// The pupils of a school who have not left, by class and surname.
     public static func pupils(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [ChildRecord] {
-        // The school's names are read together; only a name that is filed under another school is looked up by itself.
-        let names: SQL = """
-            left join (select * from directory_person where school_id = \(school) offset 0) own on own.id = p.id
-            left join lateral (
-                select own.surname, own.given_name, own.patronymic, own.gender, own.accent where own.id is not null
-                union all
-                (select surname, given_name, patronymic, gender, accent from directory_person where id = p.id and own.id is null limit 1)
-            ) n on true
+        try childRows(
             """
-        return try childRows(
-            """
-            \(childList(where: "p.school_id = \(school) and not p.ended", names: names))
+            \(childList(where: "p.school_id = \(school) and not p.ended"))
             order by c.grade, c.letter, \(childOrder)
             """, in: tx
         ).labelled(byClass: true)

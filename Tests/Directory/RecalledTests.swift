@@ -127,12 +127,18 @@ import Testing
         #expect(log.statements.count == 3, "\(log.statements.map(\.text))")
     }
 
-    @Test("a school's pupils have their names, under whichever school a name is filed") func namesOfSchool() async throws {
-        let school = UUID.v7()
-        let filed: [(surname: String?, school: UUID?)] = [("Азов", .v7()), ("Белов", school), ("Ветров", nil), (nil, nil)]
-        try await database.transaction { tx in
+    /// Over 100 pupils have their names read by school, fewer one by one.
+    @Test("pupils have their names and class, under whichever school a name is filed", arguments: [1, 120])
+    func namesOfSchool(filedAtHome: Int) async throws {
+        let (school, home) = (UUID.v7(), UUID.v7())
+        var filed: [(id: UUID, surname: String?, school: UUID?)] = [(.v7(), "Азов", .v7())]
+        filed += (0..<filedAtHome).map { _ in (.v7(), "Белов", school) }
+        filed += [(.v7(), "Ветров", nil), (.v7(), nil, nil)]
+        let name = ClassName(grade: 5, letter: "А")
+        try await database.transaction { [filed] tx in
+            try Directory.apply([Told(ClassChanged(classID: home, schoolID: school, version: 1, grade: 5, letter: "А"))], in: tx)
             for one in filed.reversed() {
-                let pupil = PupilChanged(personID: .v7(), version: 1, schoolID: school, classID: nil, accountNumber: "1", pupilCode: "И")
+                let pupil = PupilChanged(personID: one.id, version: 1, schoolID: school, classID: home, accountNumber: "1", pupilCode: "И")
                 try Directory.apply([Told(pupil)], in: tx)
                 guard let surname = one.surname else { continue }
                 let person = PersonChanged(
@@ -141,8 +147,16 @@ import Testing
                 try Directory.apply([Told(person)], in: tx)
             }
         }
-        let pupils = try await database.read { try Directory.pupils(ofSchool: school, in: $0) }
-        #expect(pupils.map { $0.name?.surname } == filed.map { $0.surname })
+        let ids = filed.map { $0.id }
+        let lists = [
+            try await database.read { try Directory.pupils(ofSchool: school, in: $0) },
+            try await database.read { try Directory.pupils(of: home, in: $0) },
+            try await database.read { try Directory.children(ids, in: $0) },
+        ]
+        for pupils in lists {
+            #expect(pupils.map { $0.name?.surname } == filed.map { $0.surname })
+            #expect(pupils.allSatisfy { $0.className == name })
+        }
     }
 
     @Test("the table of roles is what the rights say, whoever wrote them, and after its migration") func roles() async throws {

@@ -43,8 +43,7 @@ struct Reader: Sendable, Equatable {
     static func these(_ ids: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [UUID: Reader] {
         let records = try Directory.children(ids, in: tx)
         let classes = Set(records.filter { $0.schoolID == school && !$0.hasLeft }.compactMap(\.classID))
-        // Sorted, so that a read which asks for the same classes again is answered from its memory.
-        let namesakes = try Directory.pupils(ofClasses: classes.sorted(), in: tx).values.joined()
+        let namesakes = try Directory.pupils(ofClasses: Array(classes), in: tx).values.joined()
             .filter { $0.distinction != nil }
         let children = records.map { child in Reader(namesakes.first { $0.id == child.id } ?? child, at: school) }
         let others = Array(Set(ids).subtracting(children.map(\.id)))
