@@ -111,6 +111,26 @@ def test_a_school_invites_and_a_mother_takes_the_day_into_her_calendar(visitor, 
     assert f"SUMMARY:{title}" in calendar and f"DTSTART:{day.replace('-', '')}T" in calendar
 
 
+def test_earlier_news_are_offered_once_this_page_is_shown_whole(visitor, demo):
+    """SE-22: one press shows the rest of a page, and the way to the next one leads past no story."""
+    publisher = uuid.uuid4()
+    demo.ask(f"""
+        insert into notifier.news_story (id, publisher_id, publisher_kind, publisher_name, school_id, written_by, title, body, published_at)
+        select lpad(n::text, 32, '0')::uuid, '{publisher}', 'authority', 'Комитет', school_id, written_by, 'Весть ' || n, body, published_at
+        from generate_series(1, 35) n, (select * from notifier.news_story limit 1) model""")
+    try:
+        page = visitor("guardian-of-one", PHONE).go(f"/notifier/news?from={publisher}")
+        earlier, shown = page.get_by_role("link", name="Более ранние новости"), page.locator("[data-first] > li:visible")
+        expect(shown).to_have_count(8)
+        expect(earlier).to_have_count(0)
+        page.get_by_role("button", name="Показать ещё (22)").click()
+        expect(shown).to_have_count(30)
+        earlier.click()
+        expect(shown).to_have_count(5)
+    finally:
+        demo.ask(f"delete from notifier.news_story where publisher_id = '{publisher}'")
+
+
 @SIZES
 def test_anybody_reads_what_the_school_tells_everybody(visitor, size):
     """NT-08: without a sign-in one finds the school, its address and its telephones."""

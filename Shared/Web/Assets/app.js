@@ -472,9 +472,10 @@ for (const list of document.querySelectorAll("[data-first]")) {
   if (rest.length < 3 || rest.some((row) => row.matches(":target") || row.querySelector(":target, [aria-invalid]"))) continue;
   const button = Object.assign(document.createElement("button"), { type: "button", className: "btn" });
   const below = Object.assign(document.createElement("p"), { className: "acts" });
-  // The way to the next page waits until this one is shown whole, or it would lead past rows that nobody saw.
+  // The way to the next page waits until this one is shown whole, or it would lead past rows that nobody saw. One press does that.
   const next = (list.closest("form") || list).nextElementSibling;
-  const onward = next?.matches(".pager") && (next.querySelector("[rel=prev]") ? next.querySelector("[rel=next]") : next);
+  const link = next?.matches(".pager, .more") && next.querySelector("[rel=next]");
+  const onward = link && (next.querySelector("[rel=prev]") ? link : next);
   const hide = () => {
     for (const row of rest) row.hidden = true;
     if (onward) onward.hidden = rest.length > 0;
@@ -482,7 +483,7 @@ for (const list of document.querySelectorAll("[data-first]")) {
     below.hidden = !rest.length;
   };
   button.addEventListener("click", () => {
-    const rows = rest.splice(0, step);
+    const rows = rest.splice(0, onward ? rest.length : step);
     for (const row of rows) row.hidden = false;
     rows[0].tabIndex = -1;
     rows[0].focus();
