@@ -49,6 +49,8 @@ extension MailboxPage {
         let words = Input.search(.tr("Search"))
         /// The page number, counted from 0.
         let page = Input.whole("page", in: 0...10_000)
+        /// The page's first message, so that none is skipped or repeated when others have come, gone or been read meanwhile.
+        let start: Input<UUID> = Input.identifier("from")
     }
 
     private struct Reading: Sendable {
@@ -72,11 +74,12 @@ extension MailboxPage {
         let search = Search(Self.query.words, for: visit)
         let words = search.words
         let page = visit.query(Self.query.page) ?? 0
+        let start: UUID? = visit.query(Self.query.start)
         let box = Mailbox(owner: visit.viewer.personID)
         let today = visit.today
         let read = try await database.read { tx -> Reading in
             let messages = try box.messages(
-                sent: isSent, order: order, words: words, after: page * Self.pageSize, limit: Self.pageSize + 1, in: tx)
+                sent: isSent, order: order, words: words, after: page * Self.pageSize, from: start, limit: Self.pageSize + 1, in: tx)
             let lines: [String]
             if isSent {
                 let addressed = try Addressed(messages, on: today, in: tx)
@@ -99,12 +102,12 @@ extension MailboxPage {
                 files: message.files == 0 ? nil : visit.trn(message.files, "%d file", "%d files"),
                 hasLink: message.link != nil, readers: read.readers[message.id].map { visit.tr("Read by %@ of %@", $0.read, $0.all) })
         }
-        func address(_ page: Int) -> String {
+        func address(_ page: Int, from start: UUID? = nil) -> String {
             Routes.address(
                 "/notifier/messages",
                 query: [
                     "box": isSent ? "sent" : nil, "order": order == .date ? nil : order.rawValue, "words": words.isEmpty ? nil : words,
-                    "page": page,
+                    "page": page, "from": start,
                 ])
         }
         let isMore = read.messages.count > Self.pageSize
@@ -117,7 +120,7 @@ extension MailboxPage {
                 ? nil
                 : Pager(
                     visit.tr("Pages"), visit.tr("Page %@", page + 1), before: page == 0 ? nil : address(page - 1), visit.tr("Newer"),
-                    after: isMore ? address(page + 1) : nil, visit.tr("Older")),
+                    after: isMore ? address(page + 1, from: read.messages.last?.id) : nil, visit.tr("Older")),
             empty: !rows.isEmpty
                 ? nil
                 : words.isEmpty

@@ -76,8 +76,10 @@ struct Mailbox: Sendable {
     /// - Parameters:
     ///   - words: what was typed into the search; it is looked for in the words of a message and in the names of the others.
     ///   - after: how many stand on the pages before.
+    ///   - start: the message with which the page begins, wherever it stands by now; if it has left the box, `after` decides.
     func messages(
-        sent: Bool, order: Order, words: String = "", after: Int = 0, limit: Int, in tx: borrowing Transaction
+        sent: Bool, order: Order, words: String = "", after: Int = 0, from start: UUID? = nil, limit: Int,
+        in tx: borrowing Transaction
     ) throws -> [Message] {
         let condition: SQL
         if let query = SearchWords.query(words) {
@@ -98,8 +100,19 @@ struct Mailbox: Sendable {
                 where p.person_id = \(sent ? Self.firstReader : "m.written_by")) nulls last,
                 """
             }
-        return try found(
-            "c.is_sent = \(sent) and \(condition) order by \(first) c.sent_at desc, m.id offset \(after) limit \(limit)", in: tx)
+        let isListed: SQL = "c.is_sent = \(sent) and \(condition)"
+        let sorted: SQL = "order by \(first) c.sent_at desc, m.id"
+        var skipped: Int = after
+        if let start {
+            let place: SQL = """
+                select before from (
+                    select m.id, row_number() over (\(sorted)) - 1 as before from message_copy c join message m on m.id = c.message_id
+                    where c.person_id = \(owner) and c.deleted_at is null and \(isListed)
+                ) listed where id = \(start)
+                """
+            skipped = try tx.first(place, as: Int.self) ?? after
+        }
+        return try found("\(isListed) \(sorted) offset \(skipped) limit \(limit)", in: tx)
     }
 
     private static let firstReader: SQL =

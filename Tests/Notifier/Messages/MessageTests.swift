@@ -197,6 +197,34 @@ import Web
         }
     }
 
+    @Test("MS-06: the next page begins where this one ended, whatever was read, deleted or received meanwhile") func paging() async throws {
+        let school = TalkingSchool(seed: 61)
+        let director = school.person(.director)
+        try await school.story { browsers in
+            let (deputy, reader) = try await (browsers.of(school.person(.deputyHead)), browsers.of(director))
+            func send(_ text: String) async throws {
+                let sent = try await deputy.post("/notifier/messages", [key(.colleagues, school.schools[0], director.id), ("text", text)])
+                try #require(sent.status == .seeOther)
+            }
+            func page(_ address: String) async throws -> (ids: [String], next: String) {
+                let page = try await reader.json(address)
+                let ids = (page["rows"] as? [[String: Any]] ?? []).compactMap { $0["id"] as? String }
+                return (ids, (page["pager"] as? [String: Any])?["after"] as? String ?? "")
+            }
+            for number in 1...60 { try await send("Письмо \(number)") }
+            for order in Mailbox.Order.allCases {
+                let first = try await page("/notifier/messages?order=\(order.rawValue)")
+                let second = try await page(first.next).ids
+                #expect(first.ids.count == 50 && second.count > 5 && Set(first.ids).isDisjoint(with: second), "\(order)")
+                _ = try await reader.get("/notifier/messages/\(first.ids[0])")
+                _ = try await reader.post("/notifier/messages/marked", [("box", "received"), ("act", "delete"), ("message", first.ids[1])])
+                #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+                for _ in 1...3 { try await send("Ещё") }
+                #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+            }
+        }
+    }
+
     @Test("MS-08: a signature of one's own stands under what is written from then on") func signature() async throws {
         let school = TalkingSchool(seed: 4)
         let director = school.person(.director)
