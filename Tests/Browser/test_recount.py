@@ -1,15 +1,17 @@
 """A document that comes late: from the deputy head's form to the family's statement."""
 import re
 
+import pytest
 from conftest import DESK, PHONE, fits, reloaded, submit, wait_for
 from playwright.sync_api import expect
 
 SCHOOL = "(select id from canteen.directory_school where name = 'Школа «Набережная»')"
 
 
-def test_a_late_document_is_recounted(visitor, demo):
-    """SM-3, SM-12: her first page and the month's check name it; one press repays the family, not the supplier."""
-    child, school, day, sale = demo.ask(f"""
+@pytest.mark.parametrize("is_closed", [False, True], ids=["open month", "closed month"])
+def test_a_late_document_is_recounted(visitor, demo, is_closed):
+    """SM-3, SM-12: her first page and an open month's check name it; one press repays the family, not the supplier."""
+    lunches = demo.ask(f"""
         select s.person_id, s.school_id, s.day, s.id from canteen.sale s
         join canteen.directory_pupil p on p.id = s.person_id join canteen.directory_class c on c.id = p.class_id
         where s.school_id = {SCHOOL} and s.state = 'completed' and s.undone_because is null and s.class_id is not null
@@ -18,7 +20,13 @@ def test_a_late_document_is_recounted(visitor, demo):
             and not exists (select from canteen.meal_entitlement e where e.person_id = s.person_id)
             and not exists (select from canteen.known_refund r where r.person_id = s.person_id)
             and not exists (select from canteen.sale o where o.person_id = s.person_id and o.day = s.day and o.id <> s.id)
-        order by s.day desc, s.person_id desc limit 1""")[0]
+            and {is_closed} = exists (
+                select from ledger.closed_month m where m.school_id = s.school_id and m.month >= date_trunc('month', s.day))
+        order by s.day desc, s.person_id desc limit 1""")
+    # test_month.py closes the last month, and on a month's first school day the open one has no such lunch yet.
+    if not lunches:
+        pytest.skip(f"no family has paid for a lunch in {'a closed' if is_closed else 'an open'} month")
+    [[child, school, day, sale]] = lunches
     [[number]] = demo.ask(f"select number from ledger.meals_account where person_id = '{child}'")
     day = str(day)
 
@@ -38,12 +46,21 @@ def test_a_late_document_is_recounted(visitor, demo):
     for _ in reloaded(page):
         if waiting.count():
             break
-    page = accountant.go(f"/canteen/schools/{school}/month/checks?month={day[:7]}")
-    page.locator("#unclaimed").evaluate("part => part.open = true")
-    expect(page.locator("#unclaimed")).to_contain_text(number)
-    page.locator("#unclaimed").get_by_role("link", name="Пересчитать").click()
+    if is_closed:
+        waiting.click()
+    else:
+        expect(waiting).to_be_visible()
+        page = accountant.go(f"/canteen/schools/{school}/month/checks?month={day[:7]}")
+        page.locator("#unclaimed").evaluate("part => part.open = true")
+        expect(page.locator("#unclaimed")).to_contain_text(number)
+        page.locator("#unclaimed").get_by_role("link", name="Пересчитать").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Перерасчёт питания")
     row = page.get_by_role("row").filter(has=page.locator(f"a[href*='{child}']"))
+    for _ in reloaded(page):
+        if row.count():
+            break
+    if is_closed:
+        expect(page.get_by_text("Закрытые месяцы не меняются")).to_be_visible()
     expect(row).to_contain_text("действует льгота")
     expect(row).to_contain_text("+82,00")
     fits(page)
