@@ -30,6 +30,12 @@ struct MailboxPage: Page {
     let rows: [Row]
     let hasRows: Bool
     let isSent: Bool
+    /// The page's number from 0, its first message and where that stood: the form of marks leads back here.
+    let number: Int
+    let start: UUID?
+    let isStartBehind: Bool
+    let sorting: String
+    let searched: String
     let pager: Pager?
     let empty: StateBlock?
     /// The URL of the log of who wrote to whom; only for the heads of a school.
@@ -41,19 +47,8 @@ struct MailboxPage: Page {
 }
 
 extension MailboxPage {
-    struct Query: Inputs {
-        let isSent = Input<Bool>.choice(
-            "box", among: [(text: "received", value: false, title: nil), (text: "sent", value: true, title: nil)]
-        ).or(false)
-        let order = Input.choice("order", .tr("Order"), of: Mailbox.Order.allCases)
-        let words = Input.search(.tr("Search"))
-        /// The page number, counted from 0.
-        let page = Input.whole("page", in: 0...10_000)
-        /// The page's first message, so that none is skipped or repeated when others have come, gone or been read meanwhile.
-        let start: Input<UUID> = Input.identifier("from")
-    }
-
     private struct Reading: Sendable {
+        let place: MailboxPlace
         let messages: [Message]
         let readers: [UUID: (read: Int, all: Int)]
         let unread: Int
@@ -65,21 +60,26 @@ extension MailboxPage {
         let waiting: Int
     }
 
-    static let query = Query()
     private static let pageSize = 50
 
     init(for visit: Visit, _ database: Database) async throws {
-        let isSent = visit.query(Self.query.isSent) ?? false
-        let order = visit.query(Self.query.order) ?? .date
-        let search = Search(Self.query.words, for: visit)
-        let words = search.words
-        let page = visit.query(Self.query.page) ?? 0
-        let start: UUID? = visit.query(Self.query.start)
+        let search = Search(MailboxPlace.query.words, for: visit)
+        let asked: MailboxPlace = MailboxPlace(visit.queryReader, words: search.words)
+        let isSent: Bool = asked.isSent
+        let order: Mailbox.Order = asked.order
+        let words: String = asked.words
         let box = Mailbox(owner: visit.viewer.personID)
         let today = visit.today
         let read = try await database.read { tx -> Reading in
-            let messages = try box.messages(
-                sent: isSent, order: order, words: words, after: page * Self.pageSize, from: start, limit: Self.pageSize + 1, in: tx)
+            var place: MailboxPlace = asked
+            var messages: [Message] = try box.messages(
+                sent: isSent, order: order, words: words, after: place.page * Self.pageSize, from: place.start,
+                limit: Self.pageSize + 1, in: tx)
+            // The reader has deleted all of the last page.
+            if messages.isEmpty, place.start != nil {
+                place = place.turned(to: 0)
+                messages = try box.messages(sent: isSent, order: order, words: words, limit: Self.pageSize + 1, in: tx)
+            }
             let lines: [String]
             if isSent {
                 let addressed = try Addressed(messages, on: today, in: tx)
@@ -89,7 +89,7 @@ extension MailboxPage {
                 lines = messages.map { people.line($0.writtenBy, visit) }
             }
             return try Reading(
-                messages: messages, readers: isSent ? Mailbox.readers(of: messages.map(\.id), in: tx) : [:],
+                place: place, messages: messages, readers: isSent ? Mailbox.readers(of: messages.map(\.id), in: tx) : [:],
                 unread: UnreadPost(of: box.owner, in: tx).messages,
                 lines: lines, isHead: !Directory.places(of: visit.viewer, .seeCorrespondence, in: tx).isEmpty,
                 managesPeople: !Directory.places(of: visit.viewer, .managePeople, in: tx).isEmpty,
@@ -102,25 +102,24 @@ extension MailboxPage {
                 files: message.files == 0 ? nil : visit.trn(message.files, "%d file", "%d files"),
                 hasLink: message.link != nil, readers: read.readers[message.id].map { visit.tr("Read by %@ of %@", $0.read, $0.all) })
         }
-        func address(_ page: Int, from start: UUID? = nil) -> String {
-            Routes.address(
-                "/notifier/messages",
-                query: [
-                    "box": isSent ? "sent" : nil, "order": order == .date ? nil : order.rawValue, "words": words.isEmpty ? nil : words,
-                    "page": page, "from": start,
-                ])
+        let page: Int = read.place.page
+        let next: Mailbox.Start? = read.messages.dropFirst(Self.pageSize).first.map { message in
+            let isViewed: Bool = isSent ? read.readers[message.id].map { $0.read == $0.all } ?? true : message.readAt != nil
+            return Mailbox.Start(id: message.id, isBehind: order.isBehind(message, isViewed: isViewed))
         }
-        let isMore = read.messages.count > Self.pageSize
         self.init(
             title: visit.tr("Messages"),
             boxes: visit.boxes(isSent ? .sent : .received, unread: read.unread, waiting: read.waiting), box: isSent ? "sent" : "received",
             words: search.field, order: Self.orders(order, isSent: isSent, visit),
             rows: rows, hasRows: !rows.isEmpty, isSent: isSent,
-            pager: page == 0 && !isMore
+            number: page, start: read.place.start?.id, isStartBehind: read.place.start?.isBehind ?? false,
+            sorting: order.rawValue, searched: words,
+            pager: page == 0 && next == nil
                 ? nil
                 : Pager(
-                    visit.tr("Pages"), visit.tr("Page %@", page + 1), before: page == 0 ? nil : address(page - 1), visit.tr("Newer"),
-                    after: isMore ? address(page + 1, from: read.messages.last?.id) : nil, visit.tr("Older")),
+                    visit.tr("Pages"), visit.tr("Page %@", page + 1),
+                    before: page == 0 ? nil : asked.turned(to: page - 1).address, visit.tr("Newer"),
+                    after: next.map { asked.turned(to: page + 1, from: $0).address }, visit.tr("Older")),
             empty: !rows.isEmpty
                 ? nil
                 : words.isEmpty
@@ -141,7 +140,7 @@ extension MailboxPage {
                 (.date, visit.tr("newest first")), (.unread, visit.tr("unread first")), (.read, visit.tr("read first")),
                 (.files, visit.tr("with files first")), (.person, visit.tr("by sender")),
             ]
-        return FormRenderer(for: visit, typed: nil).field(query.order, chosen, among: all)
+        return FormRenderer(for: visit, typed: nil).field(MailboxPlace.query.order, chosen, among: all)
     }
 }
 

@@ -41,6 +41,23 @@ struct Mailbox: Sendable {
     /// The sort order of a mailbox (MS-06).
     enum Order: String, Sendable, CaseIterable {
         case date, unread, read, files, person
+
+        /// Whether a message stands in the second half of an order that has two, such as among the read under «unread first».
+        func isBehind(_ message: Message, isViewed: Bool) -> Bool {
+            switch self {
+            case .date, .person: false
+            case .unread: isViewed
+            case .read: !isViewed
+            case .files: message.files == 0
+            }
+        }
+    }
+
+    /// The message with which a page begins. The page stays in its place though that message is read or deleted.
+    struct Start: Sendable {
+        let id: UUID
+        /// Where the message stood when the page was turned; see ``Order/isBehind(_:isViewed:)``.
+        let isBehind: Bool
     }
 
     private static let columns: SQL = """
@@ -76,9 +93,9 @@ struct Mailbox: Sendable {
     /// - Parameters:
     ///   - words: what was typed into the search; it is looked for in the words of a message and in the names of the others.
     ///   - after: how many stand on the pages before.
-    ///   - start: the message with which the page begins, wherever it stands by now; if it has left the box, `after` decides.
+    ///   - start: decides instead of `after`, if the message has ever been in this box.
     func messages(
-        sent: Bool, order: Order, words: String = "", after: Int = 0, from start: UUID? = nil, limit: Int,
+        sent: Bool, order: Order, words: String = "", after: Int = 0, from start: Start? = nil, limit: Int,
         in tx: borrowing Transaction
     ) throws -> [Message] {
         let condition: SQL
@@ -87,13 +104,17 @@ struct Mailbox: Sendable {
         } else {
             condition = words.isEmpty ? "true" : "false"
         }
+        func halves(_ isBehind: SQL) -> SQL {
+            guard let start else { return "\(isBehind)," }
+            return "case when m.id = \(start.id) then \(start.isBehind)::boolean else \(isBehind) end,"
+        }
         let first: SQL =
             switch order {
             case .date: ""
             // What he sent is viewed when everybody has opened it.
-            case .unread: sent ? "not \(Self.waits)," : "c.read_at is not null,"
-            case .read: sent ? "\(Self.waits)," : "c.read_at is null,"
-            case .files: "m.files = 0,"
+            case .unread: halves(sent ? "not \(Self.waits)" : "c.read_at is not null")
+            case .read: halves(sent ? Self.waits : "c.read_at is null")
+            case .files: halves("m.files = 0")
             case .person:
                 """
                 (select \(SQL.nameOrder(text: "p.listed")) from \(Directory.names) p
@@ -107,8 +128,8 @@ struct Mailbox: Sendable {
             let place: SQL = """
                 select before from (
                     select m.id, row_number() over (\(sorted)) - 1 as before from message_copy c join message m on m.id = c.message_id
-                    where c.person_id = \(owner) and c.deleted_at is null and \(isListed)
-                ) listed where id = \(start)
+                    where c.person_id = \(owner) and (c.deleted_at is null and \(isListed) or m.id = \(start.id))
+                ) listed where id = \(start.id)
                 """
             skipped = try tx.first(place, as: Int.self) ?? after
         }

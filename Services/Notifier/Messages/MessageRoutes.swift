@@ -10,8 +10,8 @@ struct MessageRoutes: Sendable {
     struct Marking: Inputs {
         let mark = Input.choice("act", of: Mailbox.Mark.allCases)
         let messages = Input.identifier("message").many
-        /// The box to return to afterwards: sent or received.
-        let box = MailboxPage.query.isSent
+        /// Where to return afterwards.
+        let place: MailboxPlace.Query = MailboxPlace.query
     }
 
     static let marking = Marking()
@@ -21,7 +21,7 @@ struct MessageRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let database = database
         let sending = SendMessage(database: database, copies: copies)
-        book.page("/notifier/messages", .readMessages, about: .oneself, inputs: MailboxPage.query) {
+        book.page("/notifier/messages", .readMessages, about: .oneself, inputs: MailboxPlace.query) {
             try await MailboxPage(for: $0, database)
         }
         book.page("/notifier/messages/new", .readMessages, about: .oneself, inputs: WriteMessagePage.query) {
@@ -56,7 +56,7 @@ struct MessageRoutes: Sendable {
         let (mark, messages) = try reader.read(inputs.mark, inputs.messages)
         let box = Mailbox(owner: visit.viewer.personID)
         try await database.transaction { try box.mark(messages, mark, at: visit.now, in: $0) }
-        return .seeOther(reader[inputs.box] == true ? "/notifier/messages?box=sent" : "/notifier/messages")
+        return .seeOther(MailboxPlace(reader, words: reader[inputs.place.words] ?? "").address)
     }
 
     /// Returns an attached file, if the message is in the user's mailbox.

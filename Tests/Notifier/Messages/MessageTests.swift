@@ -211,6 +211,12 @@ import Web
                 let ids = (page["rows"] as? [[String: Any]] ?? []).compactMap { $0["id"] as? String }
                 return (ids, (page["pager"] as? [String: Any])?["after"] as? String ?? "")
             }
+            func delete(_ ids: [String], at address: String) async throws -> String {
+                let form = try #require(await reader.get(address).body.components(separatedBy: "/messages/marked").last)
+                let hidden = form.matches(of: /type="hidden" name="(\w+)" value="([^"]*)"/).map { ("\($0.1)", "\($0.2)") }
+                let fields = hidden + [("act", "delete")] + ids.map { ("message", $0) }
+                return try await reader.post("/notifier/messages/marked", fields).location
+            }
             for number in 1...60 { try await send("Письмо \(number)") }
             for order in Mailbox.Order.allCases {
                 let first = try await page("/notifier/messages?order=\(order.rawValue)")
@@ -221,7 +227,15 @@ import Web
                 #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 for _ in 1...3 { try await send("Ещё") }
                 #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+                // The page's own first message is read, and then deleted by the page's form.
+                _ = try await reader.get("/notifier/messages/\(second[0])")
+                #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+                let back = try await delete([second[0]], at: first.next)
+                #expect(back == first.next)
+                #expect(try await page(back).ids.starts(with: second.dropFirst().prefix(4)), "\(order)")
             }
+            let first = try await page("/notifier/messages")
+            #expect(try await page(delete(page(first.next).ids, at: first.next)).ids == first.ids, "no empty last page")
         }
     }
 
