@@ -17,6 +17,8 @@ struct GateLogPage: Page {
     let isRefusalsOnly: Bool
     /// The day that is shown, or «All days».
     let period: String
+    /// What the log is narrowed to. It stands under the title, since paper does not show the search.
+    let narrowedTo: [String]
     let lines: [GateLog.Line]
     let pager: Pager?
 }
@@ -75,6 +77,10 @@ extension GateLogPage {
         gate = form.field(Self.query.gate, among: read.gates.map { (value: $0.0, title: $0.1) }, blank: visit.tr("All gates"))
         isRefusalsOnly = wanted.isRefusalsOnly
         period = wanted.day.map { visit.format.date($0, thisYear: visit.today.year) } ?? visit.tr("All days")
+        narrowedTo = [
+            typed.isEmpty ? nil : "«\(typed)»", read.gates.first { $0.0 == wanted.device }?.1,
+            wanted.isRefusalsOnly ? visit.tr("Refusals only") : nil,
+        ].compactMap(\.self)
         lines = read.lines
         let steps = Pager(
             visit.tr("Log of passages"), period, before: wanted.before == nil ? nil : page(before: nil), visit.tr("To the newest"),

@@ -135,6 +135,8 @@ import Web
             let path = Routes.address("/access/schools/{school}/log", school.school, query: ["day": day])
             let page = try await keeper.get(path).body
             #expect(page.contains("Ежова Нина") && !page.contains(" required"), "a day is asked for without a name")
+            let narrowed = try await keeper.get(path + "&who=7&gate=\(yard.id.text)&refused=yes").body
+            #expect(narrowed.contains(" · «7» · Двор · Только отказы</p>"), "paper says what it leaves out")
             for stranger in [school.mother, school.teacher, try await school.neighbour().gateGuard] {
                 #expect(try await school.browser(client, stranger).get(path).status == .notFound)
             }
