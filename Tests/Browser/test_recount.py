@@ -74,7 +74,12 @@ def test_a_late_document_is_recounted(visitor, demo, is_closed):
         join ledger.entry e on e.transfer_id = c.id join ledger.account a on a.id = e.account_id
         where k.sale_id = '{sale}' order by 1""")
     assert moved == [["meals 8200"], ["municipality -8200"]]
+    if is_closed:
+        page = accountant.go(f"/ledger/schools/{school}/act?month={demo.today:%Y-%m}")
+        expect(page.get_by_role("row").filter(has_text="Корректировка за").first).to_contain_text(re.compile(r"по цене\s\d"))
+        fits(page)
     page = accountant.go(f"/ledger/children/{child}/statement")
     expect(page.locator("main")).to_contain_text("Перерасчёт питания за")
+    expect(page.get_by_role("listitem").filter(has_text="поступления")).to_be_visible()
     wait_for(lambda: demo.ask(f"select 1 from canteen.known_correction where sale_id = '{sale}'"), "the sheet has it")
     wait_for(lambda: demo.ask(f"select 1 from notifier.notice where child_id = '{child}' and facts ? 'causes'"), "the family is told")

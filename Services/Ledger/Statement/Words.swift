@@ -98,7 +98,7 @@ extension Visit {
     /// What the picture of a month says aloud.
     func pictureWords(_ picture: MonthPicture, opening: Money, _ sums: MonthPicture.DaySums) -> MonthPicture.Words {
         var description = tr(
-            "At the beginning of the month %@, top-ups %@, by the class's request %@, personal purchases %@.",
+            "At the beginning of the month %@, money in %@, by the class's request %@, personal purchases %@.",
             money(opening), money(sums.topUps), money(sums.collective), money(sums.personal))
         if sums.services > .zero { description += " " + tr("Paid services: %@.", money(sums.services)) }
         if let today = picture.today, let balance = picture.balanceToday {

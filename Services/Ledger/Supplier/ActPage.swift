@@ -74,7 +74,7 @@ extension ActPage {
         rows = read.act.rows.map { row in
             Row(
                 title: visit.words(row.key), count: row.count, hasPortions: read.hasPortions(row),
-                price: read.hasPortions(row) ? row.key.subject.price.map { visit.plain($0) } : nil,
+                price: row.key.subject.price.map { visit.plain($0) },
                 sum: figure(row.shares, of: row.key, by: nil),
                 shares: payers.map { figure(row.shares, of: row.key, by: $0) },
                 parts: columns.map { figure(row.shares, of: row.key, by: $0) })

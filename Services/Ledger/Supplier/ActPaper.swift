@@ -44,7 +44,7 @@ struct ActPaper: Sendable {
         func sums(_ shares: Shares) -> [TableCell] { [.money(shares.amount)] + payers.map { .money(shares[$0]) } }
         let rows = act.rows.enumerated().map { place, row -> TableRow in
             let price: TableCell = row.key.subject.price.map { .money($0) } ?? .empty
-            let portions: [TableCell] = hasPortions(row) ? [.number(row.count), price] : [.empty, .empty]
+            let portions: [TableCell] = [hasPortions(row) ? .number(row.count) : .empty, price]
             let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key))] + portions
             return TableRow(ration + sums(row.shares))
         }
