@@ -185,6 +185,28 @@ import Testing
         #expect(try await register.round(daysLater: 4) == 0)
     }
 
+    @Test("CE-3: a family's request waits at the new school from the moment of a move, though new terms come in between")
+    func requestMoves() async throws {
+        try await school.open()
+        let (school, timur, other) = (school, school.timur, UUID.v7())
+        func waiting() async throws -> [UUID: Int] {
+            try await school.database.read { try RequestsPage.count(at: [school.school, other], in: $0) }
+        }
+        try await register.type("0512345678", for: timur)
+        #expect(try await waiting() == [school.school: 1])
+        try await appear(
+            PupilChanged(personID: timur, version: 2, schoolID: other, accountNumber: "0270000003", pupilCode: "I44F2EUE3"))
+        #expect(try await waiting() == [other: 1])
+        _ = try await school.database.transaction {
+            try CertificateNews.tellNominals(of: [timur], in: $0, school.outbox, at: school.now)
+        }
+        #expect(try await waiting() == [other: 1])
+        try await register.round()
+        #expect(try await waiting() == [other: 1])
+        #expect(try await register.told(timur)?.registerID == other)
+        #expect(try await register.round() == 0)
+    }
+
     @Test("CE-7, CE-13, SE-05: the first reserve freezes the nominal; a cap is reached by a refusal, and cannot fall below what is used")
     func freezingAndCap() async throws {
         try await school.open()

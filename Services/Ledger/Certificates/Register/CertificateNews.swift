@@ -12,7 +12,8 @@ enum CertificateNews {
         let places = Array(try CertificatePlace.of(children, in: transaction))
         let known = try transaction.rows(
             """
-            update certificate_account a set version = a.version + 1, school_id = p.school_id, register_id = p.register_id
+            update certificate_account a
+            set version = a.version + 1, school_id = p.school_id, register_id = p.register_id, tell_at = null
             from unnest(\(places.map(\.key)), \(places.map(\.value.schoolID)), \(places.map(\.value.registerID)))
                 as p (person_id, school_id, register_id)
             where a.person_id = p.person_id returning a.person_id
@@ -38,11 +39,12 @@ enum CertificateNews {
             """)
         let states = try CertificateStates.of(children, in: transaction)
         let terms = try RegisterTerms.years(of: Array(Set(states.map(\.place.registerID))), in: transaction)
+        // The mark of a move stays until `tell` has noted the new school.
         try transaction.execute(
             """
             update certificate_account a set tell_at = n.tell_at
             from unnest(\(states.map(\.event.personID)), \(states.map { nextChange(of: $0, after: now) })) as n (person_id, tell_at)
-            where a.person_id = n.person_id and a.tell_at is distinct from n.tell_at
+            where a.person_id = n.person_id and a.tell_at is distinct from n.tell_at and a.tell_at is distinct from 'epoch'
             """)
         let paying = states.compactMap { nominal(of: $0, terms: terms[$0.place.registerID] ?? [], at: now) }
         // The version is a moment in milliseconds, as it has always been.

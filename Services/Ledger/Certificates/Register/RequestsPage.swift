@@ -45,6 +45,13 @@ extension RequestsPage {
             or exists (select from certificate_account o where o.number = a.number and o.person_id <> a.person_id and not o.is_erased))
         """
 
+    /// An SQL condition that finds by indexes all certificates `a` that may be of these schools' pupils.
+    ///
+    /// A certificate learns its school when it is published; until then it has none, or is marked by `PublishCertificates.follow`.
+    private static func mayBe(at schools: [UUID]) -> SQL {
+        "(a.school_id = any(\(schools)) or a.school_id is null or a.tell_at = 'epoch')"
+    }
+
     private struct Waiting: Sendable {
         let accountNumber: String
         let pupilCode: String
@@ -80,7 +87,7 @@ extension RequestsPage {
         let counts = try tx.rows(
             """
             select m.school_id, count(*) from meals_account m join certificate_account a on a.person_id = m.person_id
-            where m.school_id = any(\(schools)) and m.is_open and \(waits) group by m.school_id
+            where m.school_id = any(\(schools)) and m.is_open and \(mayBe(at: schools)) and \(waits) group by m.school_id
             """, as: UUID.self, Int.self)
         return Dictionary(counts, uniquingKeysWith: +)
     }
@@ -91,7 +98,7 @@ extension RequestsPage {
         at school: UUID, typed: String?, at now: Date, in tx: borrowing Transaction
     ) throws -> (rows: [Waiting], total: Int) {
         let found = try typed.map { try tx.pupilsAccounts(.typed($0), at: now).map(\.personID) }
-        let only: SQL = found.map { "a.person_id = any(\($0))" } ?? "true"
+        let only: SQL = found.map { "a.person_id = any(\($0))" } ?? mayBe(at: [school])
         let listed = try tx.records(
             """
             select a.person_id, m.number, m.pupil_code, coalesce(a.last_on, a.requested_last_on) as last_on, count(*) over () as total
