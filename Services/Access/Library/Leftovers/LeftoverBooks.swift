@@ -20,8 +20,13 @@ struct LeftoverBooks: Sendable {
 
     func isOldTextbook(_ loan: Loan) -> Bool { loan.kind == .textbook && loan.lentOn < begin && loan.dueOn <= lastDue }
 
-    /// The SQL form of `isOldTextbook(_:)`, for loan `l` of book `b`.
-    private var isOldTextbook: SQL { "(b.kind = 'textbook' and l.lent_on < \(begin) and l.due_on <= \(lastDue))" }
+    /// The SQL form of `isOldTextbook(_:)`, for loan `l`.
+    private var isOldTextbook: SQL {
+        """
+        (l.lent_on < \(begin) and l.due_on <= \(lastDue)
+            and l.book_id in (select id from library_book where school_id = \(school) and kind = 'textbook'))
+        """
+    }
 
     private var isHere: SQL { "(l.person_id in (select p.person_id from \(Directory.peopleOfSchools) p where p.school_id = \(school)))" }
 
@@ -38,8 +43,8 @@ struct LeftoverBooks: Sendable {
         let counted = try tx.first(
             """
             select count(*) filter (where not lent.is_here), count(*) filter (where lent.is_here and lent.is_old) from (
-                select \(isHere) as is_here, \(isOldTextbook) as is_old from library_loan l join library_book b on b.id = l.book_id
-                where l.school_id = \(school) and b.school_id = \(school) and l.returned_on is null) lent
+                select \(isHere) as is_here, \(isOldTextbook) as is_old from library_loan l
+                where l.school_id = \(school) and l.returned_on is null) lent
             """, as: Int.self, Int.self)
         return Counts(ofLeavers: counted?.0 ?? 0, oldTextbooks: counted?.1 ?? 0)
     }
