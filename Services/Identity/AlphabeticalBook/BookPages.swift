@@ -38,11 +38,13 @@ struct BookPage: Page {
         let visit = form.visit
         let school = try SchoolOfOrders(visit, in: tx)
         (title, self.school, back, action) = (visit.tr("Alphabetical book"), school.name, school.orders, school.book)
+        let renamed: SQL = Self.renamed(at: school.id)
         let known = try tx.rows(
             """
-            select x.letter, bool_and(b.is_provisional) from book_entry b join person p on p.id = b.person_id
-                cross join lateral (select distinct unnest(\(Self.lettersOfEntry))) x (letter)
-            where b.school_id = \(school.id) and x.letter is not null
+            select x.letter, bool_and(x.is_provisional) from (
+                select letter, is_provisional from book_entry where school_id = \(school.id) and person_id is not null
+                union all select letter, is_provisional from \(renamed) r) x
+            where x.letter is not null
             group by x.letter order by \(SQL.nameOrder(text: "x.letter"))
             """, as: String.self, Bool.self)
         isProvisional = !known.isEmpty && known.allSatisfy(\.1)
@@ -55,8 +57,10 @@ struct BookPage: Page {
                 let address = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": one])
                 return LinkRow.Link(one, address, isCurrent: one == letter)
             })
-        let meant: SQL =
-            text.isEmpty ? "\(letter) = any(\(Self.lettersOfEntry))" : Self.condition(text, at: school.id)
+        let isUnderLetter: SQL = """
+            (b.letter = \(letter) or b.person_id = any(array(select person_id from \(renamed) r where letter = \(letter))))
+            """
+        let meant: SQL = text.isEmpty ? isUnderLetter : Self.condition(text, at: school.id)
         let found = try BookEntry.all(of: school.id, where: meant, in: tx)
         let shown = text.isEmpty ? found : Array(found.prefix(Self.limit))
         if shown.count < found.count {
@@ -83,11 +87,14 @@ struct BookPage: Page {
         ]
     }
 
-    /// The letters under which the entry `b` of the pupil `p` stands: that of its number, and that of a new surname.
-    private static var lettersOfEntry: SQL {
+    /// A subquery of the entries of pupils who had another name, with the letter of the new surname: they stand under it too.
+    private static func renamed(at school: UUID) -> SQL {
         """
-        array[b.letter, (select upper(substring(p.search_name collate "und-x-icu" from '[[:alpha:]]')) collate "default"
-            from former_name f where f.person_id = p.id and b.school_id = any(f.school_ids) limit 1)]
+        (select e.person_id, e.is_provisional,
+            upper(substring(n.search_name collate "und-x-icu" from '[[:alpha:]]')) collate "default" as letter
+        from former_name f join person n on n.id = f.person_id
+            join book_entry e on e.person_id = f.person_id and e.school_id = \(school)
+        where f.school_ids && \([school])::uuid[])
         """
     }
 
