@@ -75,7 +75,7 @@ def test_a_late_document_is_recounted(visitor, demo, is_closed):
         where k.sale_id = '{sale}' order by 1""")
     assert moved == [["meals 8200"], ["municipality -8200"]]
     if is_closed:
-        page = accountant.go(f"/ledger/schools/{school}/act?month={demo.today:%Y-%m}")
+        page = accountant.go(f"/ledger/schools/{school}/act?month={demo.today:%Y-%m}#all-rations")
         expect(page.get_by_role("row").filter(has_text="Корректировка за").first).to_contain_text(re.compile(r"по цене\s\d"))
         fits(page)
     page = accountant.go(f"/ledger/children/{child}/statement")
