@@ -9,16 +9,41 @@ public struct Input<Value: Sendable>: Sendable {
         let files: [FormFile]
     }
 
-    var definition: InputDefinition
-    /// Parses what was sent; returns nil for a field that was left empty.
-    var parse: @Sendable (Sent, Visit) throws -> Value?
-    /// The text from which `parse` reads the same value.
-    var write: @Sendable (Value, Visit) -> String
-    /// What an empty field means; nil where it must be filled in.
-    var whenEmpty: Value? = nil
+    struct Fields: Sendable {
+        var definition: InputDefinition
+        /// Parses what was sent; returns nil for a field that was left empty.
+        var parse: Parse
+        /// The text from which `parse` reads the same value.
+        var write: Write
+        /// What an empty field means; nil where it must be filled in.
+        var whenEmpty: Value? = nil
+    }
+
+    typealias Parse = @Sendable (Sent, Visit) throws -> Value?
+    typealias Write = @Sendable (Value, Visit) -> String
+
+    /// Keeps an input one word wide. Forms hold many inputs, and the compiler emits code for every field wherever a struct is copied.
+    private final class Box: Sendable {
+        let fields: Fields
+
+        init(_ fields: Fields) { self.fields = fields }
+    }
+
+    private let box: Box
+
+    init(definition: InputDefinition, parse: @escaping Parse, write: @escaping Write) {
+        self.init(Fields(definition: definition, parse: parse, write: write))
+    }
+
+    private init(_ fields: Fields) { box = Box(fields) }
+
+    var definition: InputDefinition { box.fields.definition }
+    var parse: Parse { box.fields.parse }
+    var write: Write { box.fields.write }
+    var whenEmpty: Value? { box.fields.whenEmpty }
 
     /// The field's name in the form or the query.
-    public var name: String { definition.name }
+    public var name: String { box.fields.definition.name }
 }
 
 /// All that is known of an input without the type of its value.
@@ -78,15 +103,14 @@ extension Input {
 
     /// This input repeated any number of times, as ticked boxes and several files are; empty values are left out.
     public var many: Input<[Value]> {
-        var many = Input<[Value]>(
+        let many = Input<[Value]>(
             definition: definition,
             parse: { [parse] sent, visit in
                 let each = sent.texts.map { Sent(texts: [$0], files: []) } + sent.files.map { Sent(texts: [], files: [$0]) }
                 return try each.compactMap { try parse($0, visit) }
             },
             write: { [write] values, visit in values.first.map { write($0, visit) } ?? "" })
-        many.definition.isMany = true
-        return many.or([])
+        return many.changed { $0.definition.isMany = true }.or([])
     }
 
     /// The input of one row of a table: `price-{row}` becomes `price-3`.
@@ -155,9 +179,9 @@ extension Input {
     /// A value as it stands in a field or an address.
     public func text(of value: Value, for visit: Visit) -> String { write(value, visit) }
 
-    func changed(_ change: (inout Input) -> Void) -> Input {
-        var input = self
-        change(&input)
-        return input
+    func changed(_ change: (inout Fields) -> Void) -> Input {
+        var fields = box.fields
+        change(&fields)
+        return Input(fields)
     }
 }
