@@ -7,10 +7,14 @@ import PackageDescription
 /// the package, so that one module can be tested without building the tests of all the others.
 let chosenTests = Context.environment["ZVONOK_TEST"].map { Set($0.split(separator: ",").map(String.init)) }
 
-/// What every statement, page, message and list goes through. `deploy/swift` has these modules optimised in a debug build too:
+/// With `ZVONOK_ONLY_SERVICES` the package is the six services alone. `swift build` takes one product at most, and this way one call
+/// builds all six without the tools and the tests' support.
+let isOnlyServices: Bool = Context.environment["ZVONOK_ONLY_SERVICES"] != nil
+
+/// What every statement, page and message goes through. `deploy/swift` has these modules optimised in a debug build too:
 /// their loops over bytes and rows are many times slower otherwise.
 let optimised: Set<String> =
-    Context.environment["ZVONOK_OPTIMISE_SHARED"] == nil ? [] : ["Kernel", "Executors", "Postgres", "Messaging", "Web", "Tables"]
+    Context.environment["ZVONOK_OPTIMISE_SHARED"] == nil ? [] : ["Kernel", "Executors", "Postgres", "Messaging", "Web"]
 
 extension Target.Dependency {
     static let hummingbird: Self = .product(name: "Hummingbird", package: "hummingbird")
@@ -308,6 +312,8 @@ let allTargets = systemLibraries + shims + sharedModules + journalModules + exec
 let targets: [Target] =
     if let chosenTests {
         closure(of: testTargets.filter { chosenTests.contains(String($0.name.dropLast("Tests".count))) }, in: allTargets)
+    } else if isOnlyServices {
+        closure(of: executables.filter { services.contains($0.name) }, in: allTargets)
     } else {
         allTargets
     }
