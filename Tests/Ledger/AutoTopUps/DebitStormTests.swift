@@ -10,12 +10,12 @@ import Testing
 
 @testable import Ledger
 
-/// Two copies of the real program debit six children's parents at the emulator, and are killed while they do.
-@Suite("Automatic top-ups in a storm") struct DebitStormTests {
+extension StormTests {
+    /// Two copies of the real program debit six children's parents at the emulator, and are killed while they do.
     @Test(
         "AC-02: with lost answers, notifications and copies, each account equals what the acquirer holds",
         arguments: Seeds.of(1...4, atLeast: 1))
-    func storm(seed: Int) async throws {
+    func automaticTopUps(seed: Int) async throws {
         let emulator = try await Emulator()
         let site = try await StormSite(variables: [
             "ACQUIRER_SHOP": Emulator.shop, "ACQUIRER_SECRET": Emulator.secret,

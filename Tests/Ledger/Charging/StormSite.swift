@@ -17,8 +17,8 @@ import Web
 
 @testable import Ledger
 
-/// A Postgres and a RabbitMQ of one test's own, two copies of the real executable on them, and a school with its families; any of
-/// them can be killed and comes back. Gone when the test process ends, however it ends.
+/// A database and a virtual host of one test's own on the ``StormServers``, two copies of the real executable on them, and a school
+/// with its families; copies and servers can be killed and come back.
 ///
 /// Copies 0 and 1 are Ledger's. Two of Canteen, 2 and 3, are there when `CanteenOfStorm` has made room for them.
 final class StormSite: Sendable {
@@ -34,8 +34,10 @@ final class StormSite: Sendable {
         let children = (0..<3).map { _ in UUID.v7() }
     }
 
-    let folder = "/tmp/ledger-storm-\(UUID().uuidString.lowercased().prefix(8))"
-    let base: Int
+    private let servers: StormServers
+    /// The name of its database, of its virtual host and of its folder.
+    private let room = "storm_\(UUID().uuidString.lowercased().prefix(8))"
+    private var folder: String { "\(servers.folder)/\(room)" }
     let school = UUID.v7()
     let families = (0..<6).map { _ in Family() }
     let accountant = UUID.v7()
@@ -45,38 +47,29 @@ final class StormSite: Sendable {
     /// Ledger's own schema, as an administrator sees it.
     let ledger: Database
     let amqp: String
-    private let administrator: String
     private let variables: [String: String]
     private let copies = Mutex<[Int: ChildProcess]>([:])
-    private let watcher: ChildProcess
     private let key = ES256PrivateKey()
     private let keyID = UUID.v7()
     /// Waits longer than a copy does for its database: what was not answered is not being done any more when it is sent again.
     private static let web = HTTPClient(within: .seconds(60), upTo: 1 << 20)
 
     var children: [UUID] { families.flatMap(\.children) }
-    var conninfo: String { administrator + " dbname=postgres" }
+    var conninfo: String { "\(servers.postgres) dbname=\(room)" }
 
-    private static let root = Repository.root
     /// Where the executables of this build are: beside the tests.
     private static let programs = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
 
     /// - Parameter variables: further settings of every copy.
     init(variables: [String: String] = [:]) async throws {
         self.variables = variables
-        let folder = folder
-        base = try Self.freePorts()
-        watcher = try Self.endWithProcess(folder)
-        let said = try await ChildProcess.run("\(Self.root.path)/deploy/servers", ["start", folder, "--ports", "\(base)"])
-        func value(_ name: String) throws -> String {
-            let line = try #require(said.split(separator: "\n").first { $0.contains(name) })
-            return String(line.split(separator: "\"")[1])
-        }
-        administrator = try value("ZVONOK_TEST_POSTGRES")
-        amqp = try value("ZVONOK_TEST_AMQP")
+        servers = try #require(StormServers.running, "a storm belongs to the suite StormTests")
+        amqp = "\(servers.amqp)/\(room)"
         broker = try BrokerConfiguration(url: amqp, heartbeatSeconds: 5, name: "storm")
         ledger = Database(
-            DatabaseConfiguration(conninfo: administrator + " dbname=postgres", poolSize: 3, schema: "ledger"), logger: Logger(label: "storm"))
+            DatabaseConfiguration(conninfo: "\(servers.postgres) dbname=\(room)", poolSize: 3, schema: "ledger"), logger: Logger(label: "storm"))
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        try await servers.makeRoom(room)
         try await migrate(0)
         let parts = try await LedgerService.parts(database: ledger, settings: ["rabbitmq.url": amqp])
         let channel = BrokerChannel(broker)
@@ -101,15 +94,15 @@ final class StormSite: Sendable {
 
     /// The variables of a copy's configuration.
     private func environment(_ copy: Int) -> [String: String] {
-        let host = administrator.split(separator: " ").filter { !$0.hasPrefix("user=") && !$0.hasPrefix("password=") }.joined(separator: " ")
+        let host = servers.postgres.split(separator: " ").filter { !$0.hasPrefix("user=") && !$0.hasPrefix("password=") }.joined(separator: " ")
         return [
-            "POSTGRES_URL": "\(host) dbname=postgres user=\(Self.service(of: copy)) password=of-the-storm", "RABBITMQ_URL": amqp,
+            "POSTGRES_URL": "\(host) dbname=\(room) user=\(Self.service(of: copy)) password=of-the-storm", "RABBITMQ_URL": amqp,
             "HTTP_PORT": "\(port(copy))", "HEALTH_PORT": "\(healthPort(copy))", "HTTP_PUBLIC_ADDRESS": "https://localhost", "LOG_LEVEL": "warning", "LOG_SPANS": "false",
         ].merging(variables) { $1 }
     }
 
-    func port(_ copy: Int) -> Int { base + 90 + copy }
-    private func healthPort(_ copy: Int) -> Int { base + 94 + copy }
+    func port(_ copy: Int) -> Int { servers.base + 90 + copy }
+    private func healthPort(_ copy: Int) -> Int { servers.base + 94 + copy }
 
     // MARK: - Copies and servers
 
@@ -153,9 +146,7 @@ final class StormSite: Sendable {
     }
 
     /// `kill -9` for `postgres` or `rabbitmq`; returns when it is back.
-    func restart(_ server: String) async throws {
-        try await ChildProcess.run("\(Self.root.path)/deploy/servers", ["restart", folder, server])
-    }
+    func restart(_ server: String) async throws { try await servers.restart(server) }
 
     /// A command of `ledger`, until it could do its work: the database may be away.
     @discardableResult
@@ -171,8 +162,7 @@ final class StormSite: Sendable {
     func end() async {
         for copy in 0...3 { kill(copy) }
         await ledger.close()
-        _ = try? await ChildProcess.run("\(Self.root.path)/deploy/servers", ["stop", folder, "--wipe"])
-        watcher.kill9()
+        await servers.clearRoom(room)
     }
 
     // MARK: - People
@@ -254,29 +244,5 @@ final class StormSite: Sendable {
             guard answer.status.code < 500 else { throw NobodyAnswers(path: path) }
             return (answer.status.code, answer.body)
         }
-    }
-
-    // MARK: - Processes
-
-    /// Storms that start together must not choose the same ports before either listens.
-    private static let chosenPorts: Mutex<Set<Int>> = Mutex([])
-
-    /// The first of a hundred ports at none of which anybody listens.
-    private static func freePorts() throws -> Int {
-        let first = Int(getpid()) % 40
-        let base = (0..<40).lazy.map { 28_000 + (first + $0) % 40 * 100 }.first { base in
-            (base..<base + 100).allSatisfy { isFree(port: $0) } && chosenPorts.withLock { $0.insert(base).inserted }
-        }
-        return try #require(base, "no hundred ports are free")
-    }
-
-    /// A shell that waits for this process to end, however it ends, and then takes everything away.
-    private static func endWithProcess(_ folder: String) throws -> ChildProcess {
-        let script = """
-            while kill -0 \(getpid()); do sleep 1; done
-            [ ! -d \(folder) ] || kill -9 $(cat \(folder)/copy-*.pid)
-            [ ! -d \(folder) ] || exec \(root.path)/deploy/servers stop \(folder) --wipe
-            """
-        return try ChildProcess("/bin/bash", ["-c", script], isApart: true)
     }
 }

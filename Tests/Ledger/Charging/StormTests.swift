@@ -147,7 +147,7 @@ private final class Promised: Sendable {
 ///
 /// Nothing here depends on how fast anything is: everybody asks until he is answered, and what falls on them falls when so much
 /// has been answered.
-@Suite("Storm", .serialized) struct StormTests {
+@Suite("Storm", .serialized, StormServersTrait()) struct StormTests {
     private static let sellers = 3
     private static let batches = 40
     private static let perBatch = 18
