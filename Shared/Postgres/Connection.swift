@@ -60,6 +60,7 @@ final class Connection {
     func canceller() -> OpaquePointer? { PQgetCancel(handle) }
 
     var socket: Int32 { PQsocket(handle) }
+    var serverProcess: Int32 { PQbackendPID(handle) }
 
     /// Whether the next one can be given this connection: nothing begun, nothing unread, nothing outdated.
     var isClean: Bool {

@@ -71,10 +71,14 @@ public final class Database: Sendable {
     private let pool: Pool
 
     /// Opens nothing yet: connections are made when they are needed.
-    public init(_ configuration: DatabaseConfiguration, logger: Logger) {
+    public convenience init(_ configuration: DatabaseConfiguration, logger: Logger) {
+        self.init(configuration, logger: logger, connections: [])
+    }
+
+    private init(_ configuration: DatabaseConfiguration, logger: Logger, connections: [PooledConnection]) {
         self.configuration = configuration
         self.logger = logger
-        pool = Pool(configuration)
+        pool = Pool(configuration, free: connections)
     }
 
     /// Runs a transaction and commits it, or rolls it back when the closure throws.
@@ -150,6 +154,28 @@ public final class Database: Sendable {
 
     /// Closes the connections as they come free; what runs ends first.
     public func close() async { await pool.close() }
+
+    /// Closes this pool and returns a new one that has its idle connections, with their prepared statements.
+    ///
+    /// Tests lend one database to many cases this way: whoever still holds the old pool is refused, and the server need not plan anew.
+    ///
+    /// - Parameters:
+    ///   - next: the new pool's configuration. It applies to connections that are opened from now on.
+    ///   - reset: runs on each connection that is passed on; one on which it fails is closed.
+    /// - Returns: the new pool, and the server's process identifiers of its connections.
+    package func handOver(to next: DatabaseConfiguration, reset: String) async -> (database: Database, sessions: [Int32]) {
+        var connections: [PooledConnection] = []
+        var sessions: [Int32] = []
+        for connection in pool.closeKeepingIdle().reversed() {
+            if connections.count < next.poolSize, let session = await connection.reuse(with: next, reset: reset) {
+                connections.append(connection)
+                sessions.append(session)
+            } else {
+                await connection.disconnect()
+            }
+        }
+        return (Database(next, logger: logger, connections: connections.reversed()), sessions)
+    }
 
     private func run<T: Sendable>(
         _ begin: Beginning, _ body: @escaping @Sendable (borrowing Transaction) throws -> T

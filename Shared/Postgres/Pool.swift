@@ -18,14 +18,16 @@ final class Pool: Sendable {
     }
 
     private let configuration: DatabaseConfiguration
-    private let state = Mutex(State())
+    private let state: Mutex<State>
     private let inUse: Gauge
     private let standing: Gauge
     private let waits: Timer
     private let refusals: Counter
 
-    init(_ configuration: DatabaseConfiguration) {
+    /// - Parameter free: connections that are open already, the one used last at the end.
+    init(_ configuration: DatabaseConfiguration, free: [PooledConnection] = []) {
         self.configuration = configuration
+        state = Mutex(State(free: free, open: free.count))
         let labels = [("pool", configuration.applicationName)]
         inUse = Gauge(label: "zvonok_database_connections_in_use", dimensions: labels)
         standing = Gauge(label: "zvonok_database_waiting", dimensions: labels)
@@ -51,6 +53,11 @@ final class Pool: Sendable {
     var waiting: Int { state.withLock { $0.waiters.count } }
 
     func close() async {
+        for connection in closeKeepingIdle() { await connection.disconnect() }
+    }
+
+    /// Refuses everybody from now on, and returns the idle connections still open. Those in use are closed when they come back.
+    func closeKeepingIdle() -> [PooledConnection] {
         let (free, waiters) = state.withLock { state in
             state.isClosed = true
             defer {
@@ -62,7 +69,7 @@ final class Pool: Sendable {
             return (state.free, state.waiters)
         }
         for waiter in waiters { waiter.continuation.resume(throwing: DatabaseClosed()) }
-        for connection in free { await connection.disconnect() }
+        return free
     }
 
     private func take() async throws -> PooledConnection {

@@ -6,7 +6,7 @@ import Synchronization
 
 /// A place in the pool: an actor on a queue of its own, and the connection it holds while there is one.
 actor PooledConnection {
-    private let configuration: DatabaseConfiguration
+    private var configuration: DatabaseConfiguration
     private let executor: QueueExecutor
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
@@ -26,6 +26,13 @@ actor PooledConnection {
     }
 
     func disconnect() { drop() }
+
+    /// Prepares this place for another pool; returns the server's process identifier, or nil if the connection is of no use.
+    func reuse(with configuration: DatabaseConfiguration, reset: String) -> Int32? {
+        self.configuration = configuration
+        guard let connection, connection.isAlive(), (try? connection.script(reset)) != nil else { return nil }
+        return connection.serverProcess
+    }
 
     private nonisolated func drop() {
         cancelling.replace(with: nil)

@@ -12,7 +12,7 @@ import Testing
 ///
 /// Not the exit tests of Swift Testing: those read what the other process says on a thread of the pool that all tests share, until
 /// whatever holds the pipe has ended. A few of them at once, and no test moves that would have to end one.
-@Suite(.database(.messaging, School.table), .timeLimit(.minutes(5))) struct CrashTests {
+@Suite(.database(.messaging, School.table), .newConnections, .timeLimit(.minutes(5))) struct CrashTests {
     let conninfo = TestDatabase.current.conninfo
 
     /// A bell of version 13 ends the process at once.

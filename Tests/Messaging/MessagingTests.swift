@@ -8,7 +8,7 @@ import RabbitMQ
 import Support
 import Testing
 
-@Suite(.database(.messaging, School.table)) struct MessagingTests {
+@Suite(.database(.messaging, School.table), .newConnections) struct MessagingTests {
     @Test("what is said in a transaction is heard once, and what is rolled back never") func saidAndHeard() async throws {
         let school = try School()
         try await school.run([bells()]) {

@@ -11,7 +11,7 @@ import Testing
 @testable import Messaging
 
 /// What is down, or only slow, is waited for: nothing is used up and nothing is lost.
-@Suite(.database(.messaging, School.table)) struct OutageTests {
+@Suite(.database(.messaging, School.table), .newConnections) struct OutageTests {
     @Test("while the database cannot work nothing is used up, for what came again too") func usedUp() async throws {
         let school = try School()
         let database = school.impatient(.milliseconds(100))

@@ -9,7 +9,7 @@ import Support
 import Testing
 
 /// The way from the outbox to the broker: one relay at a time, the order of each aggregate, and an honest age.
-@Suite(.database(.messaging, School.table)) struct RelayTests {
+@Suite(.database(.messaging, School.table), .newConnections) struct RelayTests {
     @Test("the second relay takes over when the first goes, and not before") func twoRelays() async throws {
         let school = try School()
         try await school.declare([bells()])

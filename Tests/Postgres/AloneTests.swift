@@ -5,7 +5,7 @@ import Support
 import Testing
 
 /// Single statements that the connection knows already: their task sends them itself and waits without a thread.
-@Suite(.database([])) struct AloneTests {
+@Suite(.database([]), .newConnections) struct AloneTests {
     let watcher = TestDatabase.current.database
     let single = Database(
         .init(conninfo: TestDatabase.current.conninfo, poolSize: 1, applicationName: "alone"), logger: Logger(label: "test"))

@@ -8,7 +8,7 @@ import Testing
 
 private let none: [Migrations] = [Migrations("test", files: [("001-things", "create table thing (id bigint primary key, amount bigint not null constraint thing_amount_positive check (amount > 0))")])]
 
-@Suite(.database(none)) struct DatabaseTests {
+@Suite(.database(none), .newConnections) struct DatabaseTests {
     let database = TestDatabase.current.database
 
     private struct Shape: Codable, Sendable, Equatable {

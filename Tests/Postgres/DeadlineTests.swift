@@ -6,7 +6,7 @@ import Testing
 @testable import Postgres
 
 /// A server that hangs enforces no timeout, so we do.
-@Suite(.database(), .timeLimit(.minutes(8))) struct DeadlineTests {
+@Suite(.database(), .newConnections, .timeLimit(.minutes(8))) struct DeadlineTests {
     let conninfo = TestDatabase.current.conninfo
 
     private var port: Int {

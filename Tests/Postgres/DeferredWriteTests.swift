@@ -21,7 +21,7 @@ private final class Tally: Sendable {
 
 private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing values (\(id), \(late))" }
 
-@Suite("Writes that travel with the next statement", .database(things)) struct DeferredWriteTests {
+@Suite("Writes that travel with the next statement", .database(things), .newConnections) struct DeferredWriteTests {
     private struct Undone: Error {}
 
     /// One connection, so that each transaction finds what the one before has left of it.

@@ -13,7 +13,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
 }
 
 /// What goes wrong on the way, and what a caller sees of it.
-@Suite(.database(counters)) struct FailureTests {
+@Suite(.database(counters), .newConnections) struct FailureTests {
     let database = TestDatabase.current.database
     let conninfo = TestDatabase.current.conninfo
 

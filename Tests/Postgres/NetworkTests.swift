@@ -7,7 +7,7 @@ import Testing
 @testable import Postgres
 
 /// What lies between us and the server: networks that end, poolers, servers that are somebody else's by now.
-@Suite(.database()) struct NetworkTests {
+@Suite(.database(), .newConnections) struct NetworkTests {
     let database = TestDatabase.current.database
     let conninfo = TestDatabase.current.conninfo
 

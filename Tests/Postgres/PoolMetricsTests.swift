@@ -6,7 +6,7 @@ import Support
 import Testing
 
 /// What an operator sees of a pool before anybody complains.
-@Suite(.database([])) struct PoolMetricsTests {
+@Suite(.database([]), .newConnections) struct PoolMetricsTests {
     @Test("the pool says how many connections are in use, how many wait, and how long they waited") func pool() async throws {
         let noted = NotedMetrics()
         let conninfo = TestDatabase.current.conninfo

@@ -11,7 +11,7 @@ private final class Answer: Sendable {
 }
 
 /// Tasks on the threads that hear of sockets themselves.
-@Suite(.database([])) struct SocketExecutorTests {
+@Suite(.database([]), .newConnections) struct SocketExecutorTests {
     let watcher = TestDatabase.current.database
 
     private func open(_ size: Int) -> Database {

@@ -35,7 +35,12 @@ import Testing
         }
     }
 
-    @Test("is used again, with the rows and sequences of its migrations alone") func rows() async throws {
+    @Test("is used again, with the rows and sequences of its migrations alone") func rows() async throws { try await expectFirstRows() }
+
+    @Test("is used again in the same way when its connections are not kept", .newConnections)
+    func rowsAfterTruncating() async throws { try await expectFirstRows() }
+
+    private func expectFirstRows() async throws {
         let first = try await number(
             after: "insert into book (title) values ('other'); insert into page (book_id) values (2); delete from book where id = 1")
         try await TestDatabase.with(migrations) { next async throws in
@@ -62,7 +67,52 @@ import Testing
         #expect(try await number(after: "select 1") != first)
     }
 
-    @Test("is out of reach of what the case before left running") func leftRunning() async throws {
+    /// Runs a case, and gives the server's process of its session.
+    private func session(after script: String = "select 1") async throws -> [Int32] {
+        try await TestDatabase.with(migrations) { one in
+            try await one.database.transaction { try $0.script(script) }
+            return try await one.database.rows("select pg_backend_pid()", as: Int32.self)
+        }
+    }
+
+    @Test("keeps its session, without the settings and locks of the case before") func keptSession() async throws {
+        let first = try await session(after: "set work_mem = 99; select pg_advisory_lock(1); listen news")
+        try await TestDatabase.with(migrations) { next in
+            let left: SQL = """
+                select name from pg_settings where source = 'session'
+                union all select mode from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()
+                union all select pg_listening_channels()
+                """
+            try await expectEqual(next.database.rows(left, as: String.self), [])
+        }
+        try await expectEqual(session(), first)
+    }
+
+    @Test("has a new session for a test that asks for new connections", .newConnections) func newSession() async throws {
+        try await expect(session() != session())
+    }
+
+    @Test("starts a table anew when it has grown") func grown() async throws {
+        _ = try await session(after: "insert into page (book_id) select 1 from generate_series(1, 5000)")
+        try await TestDatabase.with(migrations) { next in
+            try await expectEqual(next.database.rows("select pg_relation_size('page')", as: Int.self), [0])
+        }
+    }
+
+    @Test("refuses the pool of the case before") func leftPool() async throws {
+        let left = try await TestDatabase.with(migrations) { $0.database }
+        try await TestDatabase.with(migrations) { next in
+            await #expect(throws: DatabaseClosed.self) { try await left.execute("insert into book (title) values ('late')") }
+            try await expectEqual(next.database.rows("select count(*) from book", as: Int.self), [1])
+        }
+    }
+
+    @Test("is out of reach of what the case before left running") func leftRunning() async throws { try await expectOutOfReach() }
+
+    @Test("is out of reach in the same way when its connections are not kept", .newConnections)
+    func leftRunningAfterRenaming() async throws { try await expectOutOfReach() }
+
+    private func expectOutOfReach() async throws {
         let left = try await TestDatabase.with(migrations) { first in
             let left = Database(DatabaseConfiguration(conninfo: first.conninfo, acquireTimeout: .seconds(1)), logger: Logger(label: "test"))
             try await left.execute("select 1")

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Service
 
-@Suite("Migrating beside a running service", .database()) struct MigrationRunTests {
+@Suite("Migrating beside a running service", .database(), .newConnections) struct MigrationRunTests {
     private static let waits: String = "a migration waits for a lock"
     private static let retries: String = "a migration was rolled back and is tried again"
     private let database: Database = TestDatabase.current.database

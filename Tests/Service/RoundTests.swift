@@ -8,7 +8,7 @@ import Testing
 
 @testable import Service
 
-@Suite("The loop of a round", .database()) struct RoundTests {
+@Suite("The loop of a round", .database(), .newConnections) struct RoundTests {
     private struct Broken: Error {}
 
     private let database: Database = TestDatabase.current.database

@@ -14,7 +14,7 @@ import Testing
 
 @testable import Service
 
-@Suite("Serving", .database(BellService.migrations)) struct ServingTests {
+@Suite("Serving", .database(BellService.migrations), .newConnections) struct ServingTests {
     let database = TestDatabase.current.database
     let prefix = "bell\(UInt32.random(in: 1...UInt32.max))-"
 

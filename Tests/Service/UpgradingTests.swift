@@ -8,7 +8,7 @@ import Testing
 @testable import Messaging
 @testable import Service
 
-@Suite("Copies of different versions", .database(BellService.migrations)) struct UpgradingTests {
+@Suite("Copies of different versions", .database(BellService.migrations), .newConnections) struct UpgradingTests {
     let database = TestDatabase.current.database
 
     /// Opens the session that the relay of a serving copy has.

@@ -1,3 +1,4 @@
+import Foundation
 import Glibc
 import Synchronization
 
@@ -5,7 +6,13 @@ import Synchronization
 public struct NoFreePort: Error {}
 
 /// Below the ports of outgoing connections: one of those could take a server's port while the server starts or lies killed.
-private let serverPorts: Range<Int> = 16_000..<18_000
+///
+/// The test processes that `deploy/test` runs side by side each get a share of them, as `FIRST-LAST`.
+private let serverPorts: Range<Int> = {
+    let share = ProcessInfo.processInfo.environment["ZVONOK_TEST_FREE_PORTS"]?.split(separator: "-").compactMap { Int($0) }
+    guard let share, share.count == 2 else { return 16_000..<18_000 }
+    return share[0]..<share[1] + 1
+}()
 /// Ports are given in turn, so that two tests never get the same; two runs begin at different places.
 private let turn: Atomic<Int> = Atomic(Int.random(in: 0..<serverPorts.count))
 

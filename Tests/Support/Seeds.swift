@@ -2,7 +2,7 @@ import Foundation
 
 /// Which of its seeds a generated test lives through in this run.
 public enum Seeds {
-    private static let areAllWanted: Bool = ProcessInfo.processInfo.environment["ZVONOK_SEEDS"] == "all"
+    static let areAllWanted: Bool = ProcessInfo.processInfo.environment["ZVONOK_SEEDS"] == "all"
 
     /// The first quarter of them, or with `ZVONOK_SEEDS=all`, which `deploy/test Seeds` sets, every one.
     ///

@@ -1,5 +1,3 @@
-import Foundation
-import Logging
 import Postgres
 import Testing
 
@@ -18,8 +16,8 @@ public struct TestDatabase: Sendable {
     }
 }
 
-/// Gives each test case a database that is as its migrations left it: everything is real, nothing is shared, and
-/// all cases run at once.
+/// Gives each test case a database that is as its migrations left it: everything is real, and no two cases that run at
+/// the same time share anything.
 public struct DatabaseTrait: SuiteTrait, TestTrait, TestScoping {
     public let isRecursive = true
     let migrations: [Migrations]
@@ -27,17 +25,18 @@ public struct DatabaseTrait: SuiteTrait, TestTrait, TestScoping {
     @concurrent public func provideScope(
         for test: Test, testCase: Test.Case?, performing body: @concurrent @Sendable () async throws -> Void
     ) async throws {
-        let used = try await TestDatabases.shared.take(migrations)
-        let conninfo = "\(try TestServers.postgres) dbname=\(used.name)"
-        let database = Database(
-            DatabaseConfiguration(conninfo: conninfo, poolSize: 8, acquireTimeout: .seconds(30)), logger: Logger(label: "test"))
-        let current = TestDatabase(database: database, conninfo: conninfo)
-        var failure: (any Error)?
-        do { try await TestDatabase.$running.withValue(current, operation: body) } catch { failure = error }
-        await database.close()
-        try await TestDatabases.shared.giveBack(used)
-        if let failure { throw failure }
+        try await TestDatabase.with(migrations, poolSize: 8) { try await TestDatabase.$running.withValue($0, operation: body) }
     }
+}
+
+/// Marks tests that kill sessions, count them or look at their state: their databases come without open connections.
+public struct NewConnectionsTrait: SuiteTrait, TestTrait {
+    public let isRecursive: Bool = true
+}
+
+extension Trait where Self == NewConnectionsTrait {
+    /// Each case opens connections of its own to a database whose tables are truncated.
+    public static var newConnections: Self { NewConnectionsTrait() }
 }
 
 extension Trait where Self == DatabaseTrait {
@@ -53,13 +52,14 @@ extension TestDatabase {
     public static func with<T: Sendable>(
         _ migrations: [Migrations], poolSize: Int = 4, _ body: @Sendable (TestDatabase) async throws -> T
     ) async throws -> T {
-        let used = try await TestDatabases.shared.take(migrations)
-        let conninfo = "\(try TestServers.postgres) dbname=\(used.name)"
-        let database = Database(
-            DatabaseConfiguration(conninfo: conninfo, poolSize: poolSize, acquireTimeout: .seconds(30)), logger: Logger(label: "test"))
+        let wantsNew: Bool = Seeds.areAllWanted || Test.current?.traits.contains { $0 is NewConnectionsTrait } == true
+        let used = try await TestDatabases.shared.take(migrations, poolSize: poolSize, keepingConnections: !wantsNew)
         let result: Result<T, any Error>
-        do { result = .success(try await body(TestDatabase(database: database, conninfo: conninfo))) } catch { result = .failure(error) }
-        await database.close()
+        do {
+            result = .success(try await body(TestDatabase(database: used.pool, conninfo: used.pool.configuration.conninfo)))
+        } catch {
+            result = .failure(error)
+        }
         try await TestDatabases.shared.giveBack(used)
         return try result.get()
     }

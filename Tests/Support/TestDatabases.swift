@@ -10,38 +10,66 @@ actor TestDatabases {
     /// Recognises this run's databases. While the run lives it holds an advisory lock of this number.
     private let run = UInt32.random(in: 0x1000_0000...0x7fff_ffff)
     private var templates: [String: Task<String, any Error>] = [:]
-    /// By template: the databases that wait for a case, and what fills them again once they are emptied.
-    private var idle: [String: [UsedDatabase]] = [:]
+    /// The databases that wait for a case.
+    private var idle: [UsedDatabase] = []
+    /// By template: what fills a database again once it is emptied.
     private var refillings: [String: String] = [:]
     private var opening: Task<Database, any Error>?
     /// Holds the run's lock: one connection that stays open as long as the process lives.
     private var presence: Database?
 
     /// A database with the migrations applied and nothing else in it.
-    func take(_ migrations: [Migrations]) async throws -> UsedDatabase {
+    ///
+    /// - Parameter keepingConnections: whether its pool has the open connections of the case before, and passes them on.
+    func take(_ migrations: [Migrations], poolSize: Int, keepingConnections: Bool) async throws -> UsedDatabase {
         let template = try await template(of: migrations)
-        while let refilling = refillings[template], var used = idle[template]?.popLast() {
+        while let refilling = refillings[template],
+            let place = idle.lastIndex(where: { $0.template == template && ($0.role != nil) == keepingConnections })
+        {
+            var used = idle.remove(at: place)
+            try await used.open(poolSize: poolSize)
             if try await used.empty(refilling: refilling) { return used }
+            await used.pool.close()
             try await drop(used.name)
         }
         let name = try await clone(template)
-        if refillings[template] == nil { refillings[template] = try await UsedDatabase.refilling(of: name) }
-        return try await UsedDatabase(name: name, template: template)
+        let role = keepingConnections ? try await newRole() : nil
+        let made = try await UsedDatabase(name: name, template: template, role: role, poolSize: poolSize)
+        if refillings[template] == nil { refillings[template] = try await made.refilling() }
+        return made
     }
 
-    /// Keeps a database for the next case, under a new name: what the last one left running does not find it again.
+    /// Keeps a database for the next case. Its role, or without one the database itself, gets a new name: what the last case left
+    /// running cannot connect again.
     func giveBack(_ database: UsedDatabase) async throws {
         let administrator = try await administrator()
         var kept = database
+        if let role = database.role {
+            let next = newName()
+            try await administrator.script("alter role \(role) rename to \(next)")
+            kept.role = next
+            return idle.append(kept)
+        }
+        await database.pool.close()
         kept.name = newName()
         try await administrator.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = \(database.name)")
         do {
             try await administrator.execute("alter database \(unescaped: database.name) rename to \(unescaped: kept.name)")
-            idle[kept.template, default: []].append(kept)
+            idle.append(kept)
         } catch let error as PostgresError where error.sqlState == "55006" {
             // Somebody has connected again.
             try await drop(database.name)
         }
+    }
+
+    /// Makes a superuser with the administrator's password.
+    private func newRole() async throws -> String {
+        let name = newName()
+        let administrator = try await administrator()
+        let password = try await administrator.rows(
+            "select quote_nullable(rolpassword) from pg_authid where rolname = current_user", as: String.self)
+        try await administrator.script("create role \(name) superuser login password \(password.joined())")
+        return name
     }
 
     private func newName() -> String { "case_\(run)_\(UUID().uuidString.lowercased().replacing("-", with: ""))" }
@@ -123,18 +151,27 @@ actor TestDatabases {
 
     private static let lockClass: Int32 = 0x7a76_6f6e
 
-    /// Drops what dead runs left behind: databases of runs whose lock nobody holds any more.
+    /// Drops what dead runs left behind: databases and roles of runs whose lock nobody holds any more.
     private static func sweep(_ administrator: Database) async throws {
         let left = try await administrator.rows(
             """
-            select datname::text from pg_database
-            where datname ~ '^case_[0-9]+_' and not exists (
+            select statement from (
+                select 1 as turn, datname as name, format('drop database if exists %I with (force)', datname) as statement from pg_database
+                union all select 2, rolname, format('drop role if exists %I', rolname) from pg_roles
+            ) as made
+            where name ~ '^case_[0-9]+_' and not exists (
                 select from pg_locks where locktype = 'advisory' and classid = \(Int64(lockClass))::oid
-                    and objid = split_part(datname, '_', 2)::oid and granted)
+                    and objid::text = split_part(name, '_', 2) and granted)
+            order by turn
             """, as: String.self)
-        for name in left {
+        for statement in left {
             // Another run may be sweeping too.
-            _ = try? await administrator.execute("drop database if exists \(unescaped: name) with (force)")
+            _ = try? await administrator.execute("\(unescaped: statement)")
         }
     }
+}
+
+extension Database {
+    /// Runs a statement that is never repeated, and so is not worth preparing.
+    fileprivate func script(_ text: String) async throws { try await transaction { try $0.script(text) } }
 }

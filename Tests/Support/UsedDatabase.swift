@@ -3,31 +3,57 @@ import Postgres
 
 /// A database that serves one case after another, and is made as it was after its migrations in between.
 ///
-/// Emptying the tables that a case wrote to costs a fraction of cloning all of them and dropping the clone.
+/// Emptying the tables that a case wrote to costs a fraction of cloning all of them and dropping the clone. Keeping its connections
+/// saves as much again: a new session reads the catalogues, and parses and plans every statement.
 struct UsedDatabase: Sendable {
     var name: String
     /// The template that it was cloned from.
     let template: String
+    /// Who connects to a database that keeps its connections from case to case; nil where each case opens its own.
+    var role: String?
+    /// The connections of the case that has it, or had it last.
+    private(set) var pool: Database
     /// Changes with every table, function, trigger, grant and statistic: what emptying does not take back.
-    private var outline: String
+    private var outline: String = ""
 
     /// A clone that nobody has used yet.
-    init(name: String, template: String) async throws {
+    init(name: String, template: String, role: String?, poolSize: Int) async throws {
         self.name = name
         self.template = template
-        outline = try await Self.within(name) { try Self.outline(in: $0) }
+        self.role = role
+        pool = Database(try Self.configuration(name, role: role, poolSize: poolSize), logger: Logger(label: "test"))
+        outline = try await within { try Self.outline(in: $0) }
     }
 
+    /// Makes the pool of the next case. The last case's pool is closed, and its other sessions are ended.
+    mutating func open(poolSize: Int) async throws {
+        let (next, sessions) = await pool.handOver(
+            to: try Self.configuration(name, role: role, poolSize: poolSize), reset: Self.sessionReset)
+        pool = next
+        guard role != nil else { return }
+        let endOthers: SQL = """
+            select pg_terminate_backend(pid) from pg_stat_activity
+            where datname = current_database() and pid <> pg_backend_pid() and pid <> all(\(sessions.map(Int.init)))
+            """
+        while try await pool.execute(endOthers) > 0 { try await Task.sleep(for: .milliseconds(1)) }
+    }
+
+    /// `discard all` without its `deallocate all` and `discard plans`.
+    private static let sessionReset: String = """
+        close all; set session authorization default; reset all; unlisten *; select pg_advisory_unlock_all();
+        discard temp; discard sequences
+        """
+
     /// The statements that put back the rows and sequences that migrations left in a database.
-    static func refilling(of name: String) async throws -> String {
-        try await within(name) { tx in
+    func refilling() async throws -> String {
+        try await within { tx in
             var statements = try tx.rows(
                 """
                 select format('select setval(%L, %s, %L);', format('%I.%I', schemaname, sequencename),
                     coalesce(last_value, start_value), last_value is not null)
                 from pg_sequences
                 """, as: String.self)
-            for table in try writtenTables(in: tx) {
+            for (table, _) in try Self.writtenTables(in: tx) {
                 statements += try tx.rows(
                     """
                     select format('insert into %s overriding system value select * from unnest(%L::%1$s[]);', \(table)::text, array_agg(whole))
@@ -40,15 +66,18 @@ struct UsedDatabase: Sendable {
 
     /// Takes back what the last case did; false when it did more than write rows, and the database is of no further use.
     mutating func empty(refilling: String) async throws -> Bool {
-        let emptied = try await Self.within(name) { [outline] tx -> String? in
+        let keepsPlans: Bool = role != nil
+        let emptied = try await within { [outline] tx -> String? in
             guard try Self.outline(in: tx) == outline else { return nil }
             // Triggers keep the books from being emptied.
-            try tx.script("set local session_replication_role = replica; set local client_min_messages = warning")
-            // Not `delete`: a table must be new to the planner, and give its rows in the order in which they came.
+            var statements = ["set local session_replication_role = replica; set local client_min_messages = warning"]
+            // `truncate` makes new files and voids every plan for the table, so it is for tables that have grown.
             let tables = try Self.writtenTables(in: tx)
-            if !tables.isEmpty { try tx.script("truncate \(tables.joined(separator: ", ")) cascade") }
-            if !refilling.isEmpty { try tx.script(refilling) }
-            return try Self.outline(in: tx)
+            let truncated = tables.filter { !keepsPlans || $0.pages >= Self.assumedPages }.map(\.name)
+            if !truncated.isEmpty { statements.append("truncate \(truncated.joined(separator: ", ")) cascade") }
+            statements += tables.filter { !truncated.contains($0.name) }.map { "delete from \($0.name)" }
+            try tx.script((statements + [refilling]).joined(separator: ";\n"))
+            return truncated.isEmpty ? outline : try Self.outline(in: tx)
         }
         guard let emptied else { return false }
         outline = emptied
@@ -58,10 +87,16 @@ struct UsedDatabase: Sendable {
     /// Whatever is made after `initdb` has an identifier from this one on.
     private static let firstOwn: SQL = "16384"
 
-    private static func writtenTables(in tx: borrowing Transaction) throws -> [String] {
+    /// The planner takes a table that was never vacuumed to have at least this many pages, so a smaller one looks new to it.
+    private static let assumedPages: Int = 10
+
+    private static func writtenTables(in tx: borrowing Transaction) throws -> [(name: String, pages: Int)] {
         try tx.rows(
-            "select oid::regclass::text from pg_class where oid >= \(firstOwn) and relkind = 'r' and pg_relation_size(oid) > 0",
-            as: String.self)
+            """
+            select oid::regclass::text, bytes / 8192 from pg_class, pg_relation_size(oid) as bytes
+            where oid >= \(firstOwn) and relkind = 'r' and bytes > 0
+            """, as: String.self, Int.self
+        ).map { ($0, $1) }
     }
 
     /// A row of a catalogue names the transaction that wrote it, so every change of one shows in their number or their sum.
@@ -87,10 +122,20 @@ struct UsedDatabase: Sendable {
         ).joined()
     }
 
-    /// One transaction on a connection that is closed after it: a case finds nobody else in its database.
-    private static func within<T: Sendable>(_ name: String, _ work: @escaping @Sendable (borrowing Transaction) throws -> T) async throws
-        -> T
-    {
+    private static func configuration(_ name: String, role: String?, poolSize: Int) throws -> DatabaseConfiguration {
+        DatabaseConfiguration(
+            conninfo: "\(try TestServers.postgres) dbname=\(name)" + (role.map { " user=\($0)" } ?? ""), poolSize: poolSize,
+            acquireTimeout: .seconds(30))
+    }
+
+    /// Runs one transaction. Where connections are not kept it has one of its own: a case finds nobody else in its database.
+    private func within<T: Sendable>(_ work: @escaping @Sendable (borrowing Transaction) throws -> T) async throws -> T {
+        if role != nil {
+            return try await pool.transaction { tx in
+                try tx.setStatementTimeout(.seconds(60))
+                return try work(tx)
+            }
+        }
         let database = Database(
             DatabaseConfiguration(
                 conninfo: "\(try TestServers.postgres) dbname=\(name)", poolSize: 1, acquireTimeout: .seconds(30),

@@ -7,7 +7,7 @@ import Testing
 @testable import Ledger
 
 /// The functions and views of the books have one text each, beside the capability they serve; numbered migrations are history.
-@Suite("The functions of the books", .database(LedgerService.migrations)) struct FunctionsTests {
+@Suite("The functions of the books", .database(LedgerService.migrations), .newConnections) struct FunctionsTests {
     private let database = TestDatabase.current.database
     private static let service = Repository.file("Services/Ledger")
     private static let directory = Repository.file("Shared/Directory")
